@@ -83,7 +83,7 @@ final class Cli {
         try {
             return WAITING.matcher(typed.commandSpec().qualifiedName()).matches()
                     ? Wakeup.localData(typed, context)
-                            .map(data -> DiskWatch.of(data.path(), context.terminal()).run(command))
+                            .map(data -> DiskWatch.of(data, context.terminal()).run(command))
                             .orElseGet(command::getAsInt)
                     : command.getAsInt();
         } catch (SwarmException e) {

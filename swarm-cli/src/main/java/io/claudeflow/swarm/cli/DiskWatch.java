@@ -1,32 +1,68 @@
 package io.claudeflow.swarm.cli;
 
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.local.DataDirectory;
+import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.DiskReserve;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Ends a command that waits for a local swarm whose disk stays full. Such a swarm can record nothing, not even that a task has failed, so the
- * command would wait for ever. A command that fails by itself on a nearly full disk names that too.
+ * Ends a command that waits for a local swarm whose disk stays full. Such a swarm starts no task, and may not even record that one has
+ * failed, so the command would wait for ever. A command that fails by itself on a nearly full disk names that too.
  *
  * @param freeBytes of the disk with the data directory
+ * @param holdsTasksBack whether the swarm is full, and has a task that waits
  * @param interval  between two looks at the disk
  */
-record DiskWatch(Path data, LongSupplier freeBytes, Duration interval, Terminal terminal) {
+record DiskWatch(Path data, LongSupplier freeBytes, BooleanSupplier holdsTasksBack, Duration interval, Terminal terminal) {
     /** The swarm gives up its reserve within this time, and may then end the task by itself. */
     private static final int PATIENT_LOOKS = 10;
+    /** A task that runs on the reserve gets this long to end. */
+    private static final int LOOKS_ON_RESERVE = 90;
+    /** The hive-mind never leaves more than this free on its disk. */
+    private static final long SCARCE_BYTES = 1L << 30;
     /** A disk has about this much after the swarm has given up its reserve. */
     private static final long NEARLY_FULL_BYTES = 32L << 20;
 
-    static DiskWatch of(Path data, Terminal terminal) {
-        var folder = data.toFile();
+    static DiskWatch of(DataDirectory data, Terminal terminal) {
+        var folder = data.path().toFile();
         // A directory that does not exist yet has no figures.
-        return new DiskWatch(data, () -> folder.getTotalSpace() == 0 ? Long.MAX_VALUE : folder.getUsableSpace(),
-                Duration.ofSeconds(1), terminal);
+        return new DiskWatch(data.path(), () -> folder.getTotalSpace() == 0 ? Long.MAX_VALUE : folder.getUsableSpace(),
+                () -> holdsTasksBack(data), Duration.ofSeconds(1), terminal);
+    }
+
+    private static boolean holdsTasksBack(DataDirectory data) {
+        try (var api = KubeApi.open(KubeTarget.local(data))) {
+            return Overview.list(api, null, "swarmclusters")
+                    .stream()
+                    .flatMap(cluster -> cluster.condition("Ready").stream())
+                    .anyMatch(ready -> ready.reason().equals("Full"))
+                    && Overview.list(api, null, "swarmtasks")
+                            .stream()
+                            .anyMatch(task -> task.text("status.phase").equals("Pending") && task.text("spec.schedule.cron").isEmpty());
+        } catch (SwarmException e) {
+            return false;
+        }
+    }
+
+    private void awaitStandstill() throws InterruptedException {
+        int stuck = 0;
+        int onReserve = 0;
+        while (stuck < PATIENT_LOOKS && onReserve < LOOKS_ON_RESERVE) {
+            Thread.sleep(interval);
+            long free = freeBytes.getAsLong();
+            stuck = free < DiskReserve.FULL_BELOW_BYTES || free < SCARCE_BYTES && holdsTasksBack.getAsBoolean() ? stuck + 1 : 0;
+            onReserve = free < NEARLY_FULL_BYTES ? onReserve + 1 : 0;
+        }
     }
 
     /** Runs the command on this thread, and returns its exit code. */
@@ -35,9 +71,7 @@ record DiskWatch(Path data, LongSupplier freeBytes, Duration interval, Terminal 
         var over = new AtomicBoolean();
         var watcher = Thread.ofPlatform().daemon().name("disk-watch").start(() -> {
             try {
-                for (int full = 0; full < PATIENT_LOOKS; full = freeBytes.getAsLong() < DiskReserve.FULL_BELOW_BYTES ? full + 1 : 0) {
-                    Thread.sleep(interval);
-                }
+                awaitStandstill();
                 if (over.compareAndSet(false, true)) {
                     owner.interrupt();
                 }
@@ -60,7 +94,7 @@ record DiskWatch(Path data, LongSupplier freeBytes, Duration interval, Terminal 
             return exit;
         }
         terminal.say("swarm: the disk of " + data + " is full; make room on it, and run the command again."
-                + (stopped ? " A task that has begun goes on when there is room." : ""));
+                + (stopped ? " A task that was submitted goes on when there is room." : ""));
         return stopped ? ExitCode.FAILED : exit;
     }
 }

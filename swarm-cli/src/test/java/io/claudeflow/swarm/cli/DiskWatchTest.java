@@ -12,25 +12,25 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DiskWatchTest {
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
-    private DiskWatch watch(long freeMiB) {
+    private DiskWatch watch(long freeMiB, boolean holdsTasksBack) {
         var out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        return new DiskWatch(Path.of("/data"), () -> freeMiB << 20, Duration.ofMillis(1), new Terminal(out, out, false, false, 24, 80));
+        return new DiskWatch(Path.of("/data"), () -> freeMiB << 20, () -> holdsTasksBack, Duration.ofMillis(1), new Terminal(out, out, false, false, 24, 80));
     }
 
     private boolean namesTheDisk() {
         return said.toString(StandardCharsets.UTF_8).contains("the disk of /data is full");
     }
 
-    @Test
-    void aCommandThatWouldWaitForEverFailsWithTheCause() {
-        int exit = watch(0).run(() -> {
+    @ParameterizedTest
+    @CsvSource({"0, false", "16, false", "90, true"})
+    void aCommandThatWouldWaitForEverFailsWithTheCause(long freeMiB, boolean holdsTasksBack) {
+        int exit = watch(freeMiB, holdsTasksBack).run(() -> {
             try {
                 new CountDownLatch(1).await();
                 return ExitCode.OK;
@@ -47,7 +47,7 @@ class DiskWatchTest {
     @ParameterizedTest
     @CsvSource({"16, 3, true", "16, 0, false", "1000, 3, false"})
     void onlyAFailureOnANearlyFullDiskGetsTheCause(long freeMiB, int exit, boolean named) {
-        assertEquals(exit, watch(freeMiB).run(() -> exit));
+        assertEquals(exit, watch(freeMiB, false).run(() -> exit));
         assertEquals(named, namesTheDisk());
     }
 }

@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 public final class FolderRoom {
     /** The folder never takes the last bytes of its disk, which the ledger and the memory may need. A small disk keeps a twentieth. */
     private static final long DISK_RESERVE_BYTES = 64L << 20;
-    /** Old files give way when the disk has less than this, because the hive-mind refuses tasks at half of it. A small disk keeps a fifth. */
-    private static final long DISK_COMFORT_BYTES = 2L << 30;
+    /** Old files give way when the disk has less than this, which the hive-mind and the work of agents may need. A small disk keeps a fifth. */
+    private static final long DISK_COMFORT_BYTES = 1L << 30;
     private static final Duration MEASUREMENT_LIFETIME = Duration.ofSeconds(1);
     /** While files still fit, a search for room starts at most this often. */
     private static final Duration RECLAIM_BACKOFF = Duration.ofSeconds(10);

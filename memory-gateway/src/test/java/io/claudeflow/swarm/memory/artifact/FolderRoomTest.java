@@ -60,7 +60,7 @@ class FolderRoomTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 50000, 0, stored", "1000, 50000, 1, MemoryFull", "0, 2000, 1, stored", "0, 64, 1, DiskFull", "1000, 10, 0, DiskFull"})
+    @CsvSource({"0, 50000, 0, stored", "1000, 50000, 1, MemoryFull", "0, 1000, 1, stored", "0, 64, 1, DiskFull", "1000, 10, 0, DiskFull"})
     void oldFilesAreAskedToGiveWayUnlessSomethingElseHasFilledTheDisk(long used, long free, int searches, String outcome) {
         var room = new FolderRoom(new CountedFolder(used, free), 1_000L << 20, () -> 0);
         var asked = new ArrayList<Long>();
