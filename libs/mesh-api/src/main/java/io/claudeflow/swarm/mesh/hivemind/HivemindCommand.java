@@ -211,18 +211,9 @@ public sealed interface HivemindCommand {
     }
 
     /** Asks which of these uploads a task names that has not ended, or that is no SwarmTask. Answer: FoundTasks. */
-    record FindUploadsInUse(Set<String> names) implements HivemindCommand {
-        public FindUploadsInUse {
-            names = Set.copyOf(names);
-        }
-    }
+    record FindUploadsInUse(Set<String> names) implements HivemindCommand {}
 
-    /**
-     * Reads a page of a task's runs. Answer: Runs; fails as NotFound when the ledger has no such task.
-     *
-     * @param after 0, or the last position of the page before
-     * @param whole false: only the keys of their long results
-     */
+    /** Reads a page of a task's runs after that position, or only the keys of their long results. Answer: Runs; fails as NotFound. */
     record ReadRuns(String taskUid, int after, boolean whole) implements HivemindCommand {}
 
     /** Reads which artifacts belong to a task. Answer: Artifacts; fails as NotFound when the ledger has no such task. If {@code subtasks} is not empty, it reads only theirs. */
