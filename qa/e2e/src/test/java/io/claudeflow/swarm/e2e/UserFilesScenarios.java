@@ -182,7 +182,7 @@ abstract class UserFilesScenarios {
                 for n in $(seq 20); do echo old > $n.txt; done; commit""");
         for (var name : List.of("large-1", "large-2")) {
             terminal.ok("echo " + name + " > 1.txt; swarm task submit --wait --input . --name " + name
-                    + " -- 'cksum < video | cmp - sum && test -d empty && cp 1.txt 2.txt'");
+                    + " -- bash -c 'cksum < video | cmp - sum && test -d empty && cp 1.txt 2.txt'");
             assertEquals(List.of(name), files.addedLines(name));
             terminal.ok("k get swarmtask " + name + " -o yaml | grep -o 'upload: .*' > .git/" + name);
         }
