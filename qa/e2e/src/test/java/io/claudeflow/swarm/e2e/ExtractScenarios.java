@@ -174,16 +174,6 @@ abstract class ExtractScenarios {
         assertEquals("63", terminal.value("jq -s 'map(.amount) | add' same.jsonl waited.jsonl cancelled.jsonl"));
     }
 
-    /** Without a folder and without S3, these are two tasks. */
-    @Tag("thorough")
-    @Test
-    void moreDocumentsThanOneUploadOfTheMemoryHoldsGiveOneTable() {
-        terminal.exitsWith(1, "mkdir in; for n in a c; do head -c 34000000 /dev/urandom >in/$n.pdf; done; invoice 5 | tee in/b.txt >in/d.txt; extract in -o t.csv")
-                .says("The table with 4 rows");
-        assertEquals("phase Failed Completed Failed Completed", terminal.value("cut -d, -f2 t.csv | xargs"));
-        assertEquals(1, provider.served.size());
-    }
-
     @Test
     void aTableIsWholeAlthoughItsAnswersAreTooLongForTheStatus() {
         provider.model = _ -> "SAY {\"note\": \"" + "x".repeat(4_000) + "\"}";

@@ -45,6 +45,11 @@ class RealClientsIT {
         clients.close();
     }
 
+    @Test
+    void aTableIsLargerThanTheMemory(@TempDir Path folder) {
+        new LargeTableScenario(clients.provider, RealCluster::bashWithSwarm, folder).run();
+    }
+
     @Nested
     class Scans extends ScanScenarios {
         Scans() {

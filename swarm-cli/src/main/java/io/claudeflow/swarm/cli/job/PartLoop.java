@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class PartLoop implements AutoCloseable {
     /** Twice the calls that a task makes at once, so that the next part is uploaded before agents are idle. */
     private static final int FEW_ITEMS = 512;
+    private static final Set<String> NO_ROOM = Set.of("MemoryFull", "DiskFull", Usage.UPLOAD_OVER_LIMIT.name());
     private static final PartSummary.Stop CANCELLED = new PartSummary.Stop(PartSummary.Stop.CANCELLED, "the job was cancelled");
     private static final TaskRetry FAILED_ITEMS = new TaskRetry(false, Map.of(), JsonNodeFactory.instance.objectNode(), Map.of(), null, null, List.of());
 
@@ -287,10 +288,10 @@ final class PartLoop implements AutoCloseable {
 
     /** A lack of room is not final while another part runs, because its inputs give way when it has ended. */
     private void refuse(int number, boolean alone, SwarmException failure) {
-        boolean tooLarge = failure.code().equals(Usage.UPLOAD_OVER_LIMIT);
-        if (tooLarge && source != null && source.part(number).to() - source.part(number).from() == 1) {
+        boolean lacksRoom = NO_ROOM.contains(failure.code().name());
+        if (lacksRoom && alone && source != null && source.isOversized(number) && watch.get(number) == null) {
             refused.put(number, String.valueOf(failure.getMessage()));
-        } else if (!tooLarge && failure.code().blame() != ErrorCode.Blame.RESOURCE || tasks().isEmpty()) {
+        } else if (!lacksRoom || tasks().isEmpty()) {
             throw failure;
         } else {
             postpone(number, alone, new PartSummary.Stop("NoRoom", "the swarm has no room for further inputs: " + failure.getMessage()));

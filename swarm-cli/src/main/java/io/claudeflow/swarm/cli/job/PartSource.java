@@ -15,9 +15,9 @@ import java.util.List;
  *
  * @param table see {@link TablePart#table}
  */
-record PartSource(JobSwarm swarm, ExtractInput input, String table, List<TableItems.Part> parts) {
+record PartSource(JobSwarm swarm, ExtractInput input, String table, TableItems.Limits limits, List<TableItems.Part> parts) {
     PartSource(JobSwarm swarm, ExtractInput input, TableRecord record) {
-        this(swarm, input, record.table(), input.items().cut(record.limits()));
+        this(swarm, input, record.table(), record.limits(), input.items().cut(record.limits()));
         var request = input.question().request();
         request.cluster = swarm.cluster().name();
         request.model.names = record.models();
@@ -25,6 +25,11 @@ record PartSource(JobSwarm swarm, ExtractInput input, String table, List<TableIt
 
     TableItems.Part part(int number) {
         return parts.get(number - 1);
+    }
+
+    /** Whether the part is a single item that is larger than a part should be. */
+    boolean isOversized(int number) {
+        return part(number).bytes() > limits.bytes();
     }
 
     ItemList items(int number) {
