@@ -1,10 +1,17 @@
 package io.claudeflow.swarm.cli.job;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.task.client.FollowedJobs;
+import io.claudeflow.swarm.cli.task.client.TaskEnd;
+import io.claudeflow.swarm.cli.task.client.TaskPaths;
 import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.cli.task.submit.MaxCost;
+import io.claudeflow.swarm.mesh.llm.TaskBudget;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * An open connection to the swarm of a job. The caller closes the client.
@@ -18,6 +25,22 @@ record JobSwarm(KubeTarget target, KubeApi api, KubeObject cluster, FollowedJobs
 
     Tasks tasks() {
         return new Tasks(api, namespace());
+    }
+
+    /** Gives the running ones of these tasks equal shares of what all have left of a budget, and returns them. */
+    List<KubeObject> share(TaskBudget total, List<KubeObject> tasks) {
+        var running = tasks.stream().filter(task -> TaskEnd.of(task).isEmpty()).toList();
+        var rest = new TableBudget(total).without(tasks.stream().filter(task -> TaskEnd.of(task).isPresent()).toList());
+        var changed = new ArrayList<KubeObject>();
+        for (var task : running) {
+            var share = rest.without(changed).share(TableBudget.spent(task), 1.0 / (running.size() - changed.size()));
+            var patch = JsonNodeFactory.instance.objectNode();
+            patch.withObject("/spec/budget")
+                    .put("tokens", share.tokens() == null ? null : (Long) Math.max(1, share.tokens()))
+                    .put("cost", share.cost() == null ? null : share.cost().max(MaxCost.LEAST));
+            changed.add(api.patch(TaskPaths.one(task.namespace(), task.name()), patch));
+        }
+        return changed;
     }
 
     /** The name of a task with the options that select this swarm, so that a hint can be copied. */

@@ -6,9 +6,7 @@ import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.TaskRetry;
 import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskEnd;
-import io.claudeflow.swarm.cli.task.client.TaskPaths;
 import io.claudeflow.swarm.cli.task.client.TaskWait;
-import io.claudeflow.swarm.cli.task.submit.MaxCost;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,19 +129,7 @@ final class PartLoop implements AutoCloseable {
     /** Gives the table another budget, and shares it among the running parts. */
     void changeBudget(TaskBudget total) {
         budget = total;
-        var ended = spenders().stream().collect(Collectors.partitioningBy(task -> TaskEnd.of(task).isPresent()));
-        var running = Objects.requireNonNull(ended.get(false));
-        var others = new ArrayList<>(Objects.requireNonNull(ended.get(true)));
-        for (int at = 0; at < running.size(); at++) {
-            var task = running.get(at);
-            var share = new TableBudget(total).without(others).share(TableBudget.spent(task), 1.0 / (running.size() - at));
-            var patch = JsonNodeFactory.instance.objectNode();
-            patch.withObject("/spec/budget")
-                    .put("tokens", share.tokens() == null ? null : (Long) Math.max(1, share.tokens()))
-                    .put("cost", share.cost() == null ? null : share.cost().max(MaxCost.LEAST));
-            others.add(swarm.api().patch(TaskPaths.one(task.namespace(), task.name()), patch));
-            watch.expect(others.getLast());
-        }
+        swarm.share(total, spenders()).forEach(watch::expect);
     }
 
     /** Starts the first part, unless the table has a task. */
