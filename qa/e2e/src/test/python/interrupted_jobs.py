@@ -335,7 +335,8 @@ def programs() -> None:
     command.parent.mkdir()
     command.write_text(f'#!/bin/sh\nexec {shlex.join(SWARM)} "$@"\n')
     command.chmod(0o755)
-    variables = {**os.environ, "PATH": f"{command.parent}:{os.environ['PATH']}", "PYTHONPATH": str(Path(__file__).parents[5] / "clients/python")}
+    variables = {**os.environ, "PATH": f"{command.parent}:{os.environ['PATH']}", "PYTHONPATH": str(HOME / "libraries")}
+    subprocess.check_call([sys.executable, "-m", "pip", "install", "-q", "--no-compile", "--target", HOME / "libraries", Path(__file__).parents[5] / "clients/python"])
     Provider.gate.clear()
     Provider.held = 0
     Provider.holds = lambda name: name in ("turn-0", "turn-2")
