@@ -90,6 +90,17 @@ class NamespaceIT {
     }
 
     @Test
+    void onlyPeopleListTheNamespaces() {
+        put("zy/one", coder);
+        put("zz/one", coder);
+
+        var listed = OpenApi.checked(gateway.send("GET", "/v1/namespaces?after=zx", gateway.tokens.ofUser(), ""));
+
+        assertEquals("[\"zy\",\"zz\"]", json(listed).get("namespaces").toString());
+        assertEquals(403, gateway.send("GET", "/v1/namespaces", coder, "").statusCode());
+    }
+
+    @Test
     void aListHasPages() {
         for (int n = 100; n < 350; n++) {
             put("pages/" + n, coder);

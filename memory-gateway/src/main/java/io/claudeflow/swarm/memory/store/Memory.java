@@ -42,6 +42,8 @@ public final class Memory {
     /** The number of entries that are examined for one page, however few of them match. */
     private static final int LOOKED_AT = 2_000;
 
+    private static final int NAMESPACES = 100;
+
     private final NearCache store;
     private final Quotas quotas;
     private final ReadAudit audit;
@@ -303,6 +305,23 @@ public final class Memory {
             return looked >= LOOKED_AT
                     ? Future.succeededFuture(new Page(wanted, last))
                     : list(caller, namespace, filter, last, most, wanted, looked);
+        });
+    }
+
+    /** The names of up to {@value #NAMESPACES} namespaces after that one, in their order. It fails for an agent, which may not know of all entries. */
+    public Future<List<String>> namespaces(Caller caller, String after) {
+        if (caller instanceof Caller.Agent) {
+            return Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN, "only people may list the namespaces"));
+        }
+        return namespaces(after, new ArrayList<>());
+    }
+
+    private Future<List<String>> namespaces(String after, List<String> found) {
+        return store.namespaceAfter(after).compose(next -> {
+            if (!next.isEmpty()) {
+                found.add(next);
+            }
+            return next.isEmpty() || found.size() == NAMESPACES ? Future.succeededFuture(found) : namespaces(next, found);
         });
     }
 

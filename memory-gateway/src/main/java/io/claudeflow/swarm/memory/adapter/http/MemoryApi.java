@@ -106,6 +106,9 @@ public final class MemoryApi {
         serve(route(HttpMethod.GET, EntryPath.NAMESPACE_PATTERN, "/v1/memory/{namespace}"), Operation::onNamespace);
         knowledge.endpoints().forEach((name, endpoint) -> serve(name, Operation.KNOWLEDGE, endpoint));
         artifacts.endpoints().forEach((name, endpoint) -> serve(name, Operation.ARTIFACT, endpoint));
+        serve("GET /v1/namespaces", Operation.LIST,
+                (routing, caller, _) -> memory.namespaces(caller, routing.request().getParam("after", ""))
+                        .map(names -> HttpReply.json(200, Map.of("namespaces", names))));
         serve(TaskDataRequests.PUT_LOG, Operation.LOG, taskData::putLog);
         serve(TaskDataRequests.PUT_TEXT, Operation.TEXT, taskData::putText);
         router.route(OpenApiDocument.PATH).useNormalizedPath(false).handler(new OpenApiDocument(MemoryApi.class));

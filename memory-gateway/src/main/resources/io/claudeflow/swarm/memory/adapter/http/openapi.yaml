@@ -47,6 +47,24 @@ paths:
             application/json: {schema: {$ref: '#/components/schemas/Page'}}
             text/event-stream: {}
         default: {$ref: '#/components/responses/refused'}
+  /v1/namespaces:
+    get:
+      operationId: namespaces
+      summary: Lists the namespaces that have entries.
+      description: Only people may ask. An answer has up to 100 names, and an empty one is the end.
+      parameters:
+        - {name: after, in: query, description: The last name of the answer before., schema: {type: string}}
+      responses:
+        '200':
+          description: The names, in order.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [namespaces]
+                properties:
+                  namespaces: {type: array, items: {type: string}}
+        default: {$ref: '#/components/responses/refused'}
   /v1/memory/{namespace}/batch:
     parameters:
       - {$ref: '#/components/parameters/namespace'}
