@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.carry.CarryOver;
 import io.claudeflow.swarm.cli.llm.ModelArguments;
 import io.claudeflow.swarm.cli.llm.ModelList;
 import io.claudeflow.swarm.cli.llm.ModelOffers;
@@ -14,6 +15,7 @@ import io.claudeflow.swarm.cli.task.client.Clusters;
 import io.claudeflow.swarm.cli.up.AutoStart;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Names the models of a job, and makes the selected swarm ready for them. */
@@ -76,6 +78,12 @@ public final class ModelOptions {
         var target = where.target(context);
         try (var api = KubeApi.open(target)) {
             var chosen = new Clusters(api, where.namespaceOr(api.namespace())).choose(where.cluster());
+            var carry = start.isPresent()
+                    ? CarryOver.into(chosen, api, context.terminal())
+                    : Optional.<CarryOver>empty();
+            if (carry.isPresent()) {
+                chosen = carry.get().withModel();
+            }
             if (wanted.isEmpty() && !ModelSetting.exists(chosen)) {
                 wanted = List.of(ModelOffers.ask(context).withContext(contextOfDefault));
             }
@@ -95,6 +103,9 @@ public final class ModelOptions {
             }
             if (start.isPresent()) {
                 start.get().awaitReady(api, chosen);
+            }
+            if (carry.isPresent()) {
+                carry.get().memory();
             }
             context.terminal()
                     .say("Using the SwarmCluster " + chosen.name()

@@ -19,12 +19,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the language models of a SwarmCluster, and keeps the default from being lost or mixed with that of a manifest. */
 public record ModelSetting(KubeApi api) {
+    /** The name of the cluster whose place this one has taken, and whose Secrets with keys it goes on using. */
+    public static final String CARRIED_FROM = "swarm.claudeflow.io/carried-from";
+
+    /** The value of {@link #CHOSEN} for a model that the user has not chosen for this cluster. */
+    private static final String CARRIED = "carried";
     private static final String CHOSEN = "swarm.claudeflow.io/llm-chosen";
     private static final String LLM = "/spec/agentTemplate/llm";
     private static final String DEFAULTS = "defaultLanguageModels";
@@ -140,6 +146,32 @@ public record ModelSetting(KubeApi api) {
             });
         }
         return names;
+    }
+
+    /** Gives a cluster without a model the models and the budget of another. Returns whether it had none. */
+    public boolean carry(KubeObject from, KubeObject to) {
+        var carried = new AtomicBoolean();
+        var _ = update(to, (present, patch) -> {
+            var annotations = patch.withObject("/metadata/annotations").put(CARRIED_FROM, from.name());
+            carried.set(!exists(present));
+            if (carried.get()) {
+                Stream.of("languageModels", DEFAULTS, "budget")
+                        .filter(field -> from.json().path("spec").has(field) && !present.json().path("spec").has(field))
+                        .forEach(field -> patch.withObjectProperty("spec").set(field, from.json().path("spec").get(field)));
+                if (from.json().at(LLM).isObject()) {
+                    annotations.put(CHOSEN, CARRIED);
+                    patch.withObject("/spec/agentTemplate").set("llm", from.json().at(LLM));
+                }
+            }
+        });
+        return carried.get();
+    }
+
+    /** Whether the cluster of that manifest has a model from {@link #carry}, which gives way to that of a manifest. */
+    public boolean hasCarried(Manifest manifest) {
+        return chosen(manifest, api.namespace())
+                .filter(cluster -> CARRIED.equals(cluster.map("metadata.annotations").get(CHOSEN)))
+                .isPresent();
     }
 
     /** Removes a model from {@code spec.languageModels}. Its Secret stays. Throws Invalid for a default model. */

@@ -40,7 +40,7 @@ final class ProviderKeys {
 
     /** Stores the key in that variable, in place of an earlier one, and returns the name of its Secret. */
     String store(String endpoint, String variable) {
-        var secret = LanguageModels.boundSecret(cluster.name(), endpoint);
+        var secret = secretFor(endpoint);
         var before = read(secret, "apiKey");
         var key = key(variable, before.orElse(null));
         Usage.require(stored.add(secret) || before.equals(Optional.of(key)),
@@ -61,7 +61,7 @@ final class ProviderKeys {
 
     /** Stores the key only if the endpoint has none, even if another command does so at this moment. Returns the name of its Secret. */
     String storeIfAbsent(String endpoint, String variable) {
-        var secret = LanguageModels.boundSecret(cluster.name(), endpoint);
+        var secret = secretFor(endpoint);
         if (read(secret, "apiKey").isPresent()) {
             return secret;
         }
@@ -90,8 +90,17 @@ final class ProviderKeys {
     boolean isBound(JsonNode llm) {
         return llm.at("/secretRef/name")
                 .asText()
-                .equals(LanguageModels.boundSecret(cluster.name(), llm.path("endpoint").asText()))
+                .equals(secretFor(llm.path("endpoint").asText()))
                 && llm.at("/secretRef/key").asText("apiKey").equals("apiKey");
+    }
+
+    /** The name of the Secret is part of the key of kept answers, so a cluster keeps that of the one whose place it has taken. */
+    private String secretFor(String endpoint) {
+        var own = LanguageModels.boundSecret(cluster.name(), endpoint);
+        return Optional.ofNullable(cluster.map("metadata.annotations").get(ModelSetting.CARRIED_FROM))
+                .map(earlier -> LanguageModels.boundSecret(earlier, endpoint))
+                .filter(earlier -> read(own, "apiKey").isEmpty() && read(earlier, "apiKey").isPresent())
+                .orElse(own);
     }
 
     private Optional<String> read(String secret, String name) {

@@ -2,8 +2,10 @@ package io.claudeflow.swarm.cli.resource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.kube.Applier;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
+import io.claudeflow.swarm.cli.carry.CarryOver;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
@@ -72,6 +74,10 @@ public final class ApplyCommand implements Callable<Integer> {
                     }
                     var applied = new ModelSetting(api).apply(applier, manifest, namespace, dryRun);
                     context.terminal().line(applied.sentence() + (dryRun ? " (dry run)" : ""));
+                    if (!dryRun && manifest.kind().equals("SwarmCluster")
+                            && where.server.target(context).localSwarm().isPresent()) {
+                        carryOver(applied.object(), api);
+                    }
                 } catch (SwarmException e) {
                     if (e.code().equals(ErrorCode.UNAVAILABLE)) {
                         throw e;
@@ -82,6 +88,14 @@ public final class ApplyCommand implements Callable<Integer> {
             }
         }
         return exit;
+    }
+
+    private void carryOver(KubeObject cluster, KubeApi api) throws InterruptedException {
+        var carry = CarryOver.into(cluster, api, context.terminal());
+        if (carry.isPresent()) {
+            var _ = carry.get().model();
+            carry.get().memory();
+        }
     }
 
     /** What an earlier --input has added is not in the manifest, so applying that again would remove it. */

@@ -22,7 +22,12 @@ public final class KnowledgeClient implements AutoCloseable {
     public JsonNode add(String text, List<String> basedOn) throws InterruptedException {
         var body = JsonNodeFactory.instance.objectNode().put("text", text);
         basedOn.forEach(body.putArray("basedOn")::add);
-        return send("POST", PATH, Json.bytes(body));
+        return add(body);
+    }
+
+    /** Adds a finding with any fields of the API. */
+    public JsonNode add(JsonNode finding) throws InterruptedException {
+        return send("POST", PATH, Json.bytes(finding));
     }
 
     public JsonNode search(Map<String, String> query) throws InterruptedException {

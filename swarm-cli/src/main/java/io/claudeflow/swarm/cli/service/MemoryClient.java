@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
@@ -12,6 +13,7 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -45,18 +47,49 @@ public final class MemoryClient implements AutoCloseable {
 
     /** Reads up to {@link #MAX_BATCH} entries of a namespace, and returns those that exist and are text by their keys. */
     public Map<String, String> texts(String namespace, List<String> keys) throws InterruptedException {
+        var texts = new LinkedHashMap<String, String>();
+        for (var entry : entries(namespace, keys)) {
+            if (entry.has("text")) {
+                texts.put(entry.path("key").asText(), entry.path("text").asText());
+            }
+        }
+        return texts;
+    }
+
+    /** Reads up to {@link #MAX_BATCH} entries of a namespace, and returns those that exist, with their values. */
+    public List<ObjectNode> entries(String namespace, List<String> keys) throws InterruptedException {
         var request = JsonNodeFactory.instance.objectNode();
         keys.forEach(request.putArray("get")::add);
-        var texts = new LinkedHashMap<String, String>();
-        json(service
+        return batch(namespace, request).path("entries").valueStream().map(ObjectNode.class::cast).toList();
+    }
+
+    /** Writes up to {@link #MAX_BATCH} entries, which are given by their keys as in a batch. */
+    public void putAll(String namespace, ObjectNode entries) throws InterruptedException {
+        var _ = batch(namespace, JsonNodeFactory.instance.objectNode().set("put", entries));
+    }
+
+    private JsonNode batch(String namespace, ObjectNode request) throws InterruptedException {
+        return json(service
                 .send("POST", path(namespace) + "/batch", Map.of("Content-Type", "application/json"),
                         Json.bytes(request))
-                .body()).path("entries").forEachEntry((key, entry) -> {
-                    if (entry.has("text")) {
-                        texts.put(key, entry.path("text").asText());
-                    }
-                });
-        return texts;
+                .body());
+    }
+
+    /** The namespaces that have entries. A swarm of release 0.5.0 answers with NotFound. */
+    public List<String> namespaces() throws InterruptedException {
+        var names = new ArrayList<String>();
+        for (int known = -1; names.size() > known;) {
+            known = names.size();
+            var query = KubeApi.query(names.isEmpty() ? Map.of() : Map.of("after", names.getLast()));
+            json(service.send("GET", "/v1/namespaces" + query, Map.of(), NOTHING).body()).path("namespaces")
+                    .forEach(name -> names.add(name.asText()));
+        }
+        return names;
+    }
+
+    /** A client for the findings, which is closed with this one. */
+    public KnowledgeClient knowledge() {
+        return new KnowledgeClient(service);
     }
 
     /**

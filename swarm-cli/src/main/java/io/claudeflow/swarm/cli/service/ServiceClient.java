@@ -228,7 +228,7 @@ public final class ServiceClient implements AutoCloseable {
     }
 
     /** Reads an answer; {@code from} names its sender if it is not JSON. */
-    static JsonNode json(String from, byte[] answer) {
+    public static JsonNode json(String from, byte[] answer) {
         try {
             return Json.read(answer);
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.cli.adapter.kube.Applier;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
+import io.claudeflow.swarm.cli.carry.CarryOver;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.status.ConditionSeverity;
 import io.claudeflow.swarm.cli.terminal.Terminal;
@@ -20,6 +21,7 @@ final class Manifests {
     private final KubeApi api;
     private final Terminal terminal;
     private final List<Applier.Applied> applied = new ArrayList<>();
+    private final List<CarryOver> carried = new ArrayList<>();
 
     Manifests(KubeApi api, Terminal terminal) {
         this.api = api;
@@ -30,10 +32,31 @@ final class Manifests {
     void apply(List<Manifest> manifests) {
         var applier = new Applier(api);
         for (var manifest : manifests) {
-            new ModelSetting(api).keep(manifest).ifPresent(terminal::say);
-            var one = applier.apply(manifest, api.namespace(), false);
+            var one = apply(manifest, applier);
             applied.add(one);
             terminal.line(one.sentence());
+            if (manifest.kind().equals("SwarmCluster")) {
+                CarryOver.into(one.object(), api, terminal).ifPresent(carry -> {
+                    var _ = carry.model();
+                    carried.add(carry);
+                });
+            }
+        }
+    }
+
+    private Applier.Applied apply(Manifest manifest, Applier applier) {
+        var models = new ModelSetting(api);
+        if (models.hasCarried(manifest)) {
+            return models.apply(applier, manifest, api.namespace(), false);
+        }
+        models.keep(manifest).ifPresent(terminal::say);
+        return applier.apply(manifest, api.namespace(), false);
+    }
+
+    /** Gives the applied SwarmClusters the memory of the automatic one. */
+    void carryMemory() throws InterruptedException {
+        for (var carry : carried) {
+            carry.memory();
         }
     }
 

@@ -65,6 +65,7 @@ final class SwarmStartup {
         var waited = Age.waited(Duration.ofNanos(System.nanoTime() - begin));
         terminal.line("");
         if (ready) {
+            manifests.carryMemory();
             terminal.line(Paint.GOOD.on("Ready after " + waited, terminal.colour()) + ": "
                     + (wanted.isEmpty()
                             ? "the operator waits for a SwarmCluster"

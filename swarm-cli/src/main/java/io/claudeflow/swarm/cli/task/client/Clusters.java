@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,19 @@ public final class Clusters {
                 .orElseGet(() -> choose(clusters, named.isEmpty() ? null : named));
     }
 
+    /** The fallback cluster that gives way to this one, if there is one. */
+    public Optional<KubeObject> replacedBy(KubeObject cluster) {
+        return isFallback(cluster)
+                ? Optional.empty()
+                : list().stream()
+                        .filter(other -> isFallback(other) && other.text("metadata.deletionTimestamp").isEmpty())
+                        .findFirst();
+    }
+
+    private static boolean isFallback(KubeObject cluster) {
+        return "true".equals(cluster.map("metadata.labels").get(Labels.FALLBACK));
+    }
+
     private List<KubeObject> list() {
         return api.list(TaskPaths.clusters(namespace));
     }
@@ -52,9 +66,7 @@ public final class Clusters {
             throw new SwarmException(ErrorCode.NOT_FOUND, "namespace " + namespace
                     + " has no SwarmCluster; apply one first: swarm apply -f examples/hivemind-cluster.yaml");
         }
-        var preferred = clusters.stream()
-                .filter(cluster -> !"true".equals(cluster.map("metadata.labels").get(Labels.FALLBACK)))
-                .toList();
+        var preferred = clusters.stream().filter(cluster -> !isFallback(cluster)).toList();
         if (preferred.size() == 1) {
             return preferred.getFirst();
         }

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps the corrections of one person in the shared memory, as numbered pages of {@link CorrectionLine}s. Each table needs all of them, so a few
@@ -96,6 +98,30 @@ public final class CorrectionStore {
         }
         throw new SwarmException(ErrorCode.UNAVAILABLE,
                 "too many commands are storing your corrections at once; try again");
+    }
+
+    /** The corrections that have changed at that time or later, by their contents. */
+    public Map<String, List<Correction>> since(Instant time) throws InterruptedException {
+        var all = read();
+        return all.contents()
+                .stream()
+                .flatMap(content -> all.of(content).stream())
+                .filter(correction -> !correction.time().isBefore(time))
+                .collect(Collectors.groupingBy(Correction::content));
+    }
+
+    /** Adds corrections of another store. Where both have a value, the later one wins. */
+    public void add(Map<String, List<Correction>> others) throws InterruptedException {
+        change(present -> {
+            var changes = new HashMap<String, List<Correction>>();
+            others.forEach((content, added) -> {
+                var merged = new LinkedHashMap<String, Correction>();
+                Stream.concat(added.stream(), present.of(content).stream())
+                        .forEach(one -> merged.merge(one.element().key(), one, Correction::merge));
+                changes.put(content, List.copyOf(merged.values()));
+            });
+            return changes;
+        });
     }
 
     /** Removes the values and confirmations with these ids, and what they have taught. Returns the ids that it has found. */

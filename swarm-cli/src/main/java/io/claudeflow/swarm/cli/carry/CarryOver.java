@@ -1,0 +1,154 @@
+package io.claudeflow.swarm.cli.carry;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.llm.ModelList;
+import io.claudeflow.swarm.cli.llm.ModelRollout;
+import io.claudeflow.swarm.cli.llm.ModelSetting;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.task.client.Clusters;
+import io.claudeflow.swarm.cli.task.client.TaskPaths;
+import io.claudeflow.swarm.cli.task.correction.CorrectionStore;
+import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.mesh.memory.StoredText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Gives a SwarmCluster of a local swarm the model and the memory of the fallback cluster whose place it takes. That one stays as it is. Annotations
+ * record what is done, so a later command completes what was interrupted, and brings back nothing that the user has removed. Blocks.
+ */
+public record CarryOver(KubeApi api, KubeObject from, KubeObject to, Terminal terminal) {
+    private static final String ENTRIES = "swarm.claudeflow.io/entries-carried-at";
+    private static final String CORRECTIONS = "swarm.claudeflow.io/corrections-carried-at";
+    private static final Duration READY_WITHIN = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    /** Empty unless a fallback cluster gives way to that one. */
+    public static Optional<CarryOver> into(KubeObject cluster, KubeApi api, Terminal terminal) {
+        return new Clusters(api, cluster.namespace()).replacedBy(cluster)
+                .map(fallback -> new CarryOver(api, fallback, cluster, terminal));
+    }
+
+    /** Returns whether the cluster has got a model, for which its pods restart. */
+    public boolean model() {
+        if (to.map("metadata.annotations").containsKey(ModelSetting.CARRIED_FROM) || !ModelSetting.exists(from)) {
+            return false;
+        }
+        boolean carried = new ModelSetting(api).carry(from, to);
+        terminal.say(carried
+                ? to.name() + " takes over the models of " + from.name() + ", with their keys and prices: "
+                        + new ModelList(from).summary() + "."
+                : to.name() + " keeps its own model. The answers of " + from.name()
+                        + " are reused only with the same model, settings and Secret.");
+        return carried;
+    }
+
+    /** As {@link #model}, but returns the cluster when its pods have that model. */
+    public KubeObject withModel() throws InterruptedException {
+        return model()
+                ? new ModelRollout(api, to.namespace(), to.name()).await(READY_WITHIN, terminal)
+                : new Clusters(api, to.namespace()).choose(to.name());
+    }
+
+    /** Warns if it fails, because the cluster works without. */
+    public void memory() throws InterruptedException {
+        var marks = to.map("metadata.annotations");
+        try {
+            if (marks.containsKey(ENTRIES)) {
+                report(Map.of("corrected item", corrections(to)));
+            } else if (hasMemory(from) && !hasMemory(to)) {
+                terminal.warn(to.name() + " has no memory, so the kept answers and corrections stay in " + from.name()
+                        + "; to take them over, give it spec.memory");
+            } else if (hasMemory(from)) {
+                everything(awaitMemory(to));
+            }
+        } catch (SwarmException e) {
+            terminal.warn("the kept answers and corrections of " + from.name() + " are not all carried over to "
+                    + to.name() + ", so items may be paid for again: " + e.getMessage()
+                    + ". The next job tries again; to use the earlier swarm, add --cluster " + from.name());
+        }
+    }
+
+    private void everything(KubeObject ready) throws InterruptedException {
+        var old = awaitMemory(from);
+        // What a running step keeps later is copied by the next job.
+        boolean working = api.list(TaskPaths.collection(old.namespace(), "swarmagents"))
+                .stream()
+                .anyMatch(agent -> agent.text("status.clusterUid").equals(old.uid())
+                        && agent.number("status.running", 0) > 0);
+        var counts = new LinkedHashMap<String, Integer>();
+        counts.put("corrected item", corrections(ready));
+        try (var source = ServiceOptions.memory(api, old); var target = ServiceOptions.memory(api, ready)) {
+            var copy = new MemoryCopy(source, target, terminal);
+            counts.put("kept answer", copy.generated(ItemSettings.REUSE_NAMESPACE));
+            var _ = copy.generated(StoredText.NAMESPACE);
+            counts.put("finding", copy.findings(source.knowledge(), target.knowledge()));
+            counts.put("other value", copy.ownEntries());
+        }
+        if (!working) {
+            mark(ENTRIES, Instant.now());
+        }
+        report(counts);
+    }
+
+    /** The tables of the earlier cluster can still be corrected, so each job looks for new corrections. */
+    private int corrections(KubeObject ready) throws InterruptedException {
+        var now = Instant.now();
+        var last = to.map("metadata.annotations").get(CORRECTIONS);
+        try (var source = ServiceOptions.memory(api, from)) {
+            var earlier = new CorrectionStore(source, api.person())
+                    .since(last == null ? Instant.EPOCH : Instant.parse(last));
+            if (!earlier.isEmpty()) {
+                try (var target = ServiceOptions.memory(api, ready)) {
+                    new CorrectionStore(target, api.person()).add(earlier);
+                }
+                mark(CORRECTIONS, now);
+            }
+            return earlier.size();
+        }
+    }
+
+    private void report(Map<String, Integer> counts) {
+        var carried = counts.entrySet()
+                .stream()
+                .filter(count -> count.getValue() > 0)
+                .map(count -> Phrases.counted(count.getValue(), count.getKey()))
+                .collect(Collectors.joining(", "));
+        if (!carried.isEmpty()) {
+            terminal.say("Carried over from " + from.name() + " to " + to.name() + ": " + carried + ".");
+        }
+    }
+
+    private void mark(String annotation, Instant time) {
+        var patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/metadata/annotations").put(annotation, time.toString());
+        var _ = api.patch(TaskPaths.clusters(to.namespace()) + "/" + to.name(), patch);
+    }
+
+    private static boolean hasMemory(KubeObject cluster) {
+        return cluster.json().at("/spec/memory").isObject() || cluster.json().at("/spec/hiveMind/enabled").asBoolean();
+    }
+
+    /** Returns the cluster as it is then. After the time is over, the first request reports what is missing. */
+    private KubeObject awaitMemory(KubeObject cluster) throws InterruptedException {
+        var end = Instant.now().plus(READY_WITHIN);
+        for (int polls = 0;; polls++) {
+            var present = new Clusters(api, cluster.namespace()).choose(cluster.name());
+            if (present.holds("MemoryReady") || Instant.now().isAfter(end)) {
+                return present;
+            } else if (polls == 0) {
+                terminal.say("Waiting for the memory of " + cluster.name() + ", to carry over the kept answers…");
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+}
