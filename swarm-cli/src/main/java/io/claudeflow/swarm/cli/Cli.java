@@ -96,6 +96,11 @@ final class Cli {
         var text = failure.getMessage();
         if (failure instanceof UnmatchedArgumentException unmatched) {
             var word = unmatched.getUnmatched().getFirst();
+            var hint = JobHints.of(command.qualifiedName(), word);
+            if (hint.isPresent()) {
+                context.terminal().say("swarm: " + hint.get());
+                return ExitCode.USAGE;
+            }
             text = (word.startsWith("-")
                     ? "there is no option '"
                     : command.subcommands().isEmpty()

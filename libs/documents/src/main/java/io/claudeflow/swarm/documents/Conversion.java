@@ -9,7 +9,7 @@ public final class Conversion {
     /** The converter does not write this file if the input can be used as it is. */
     public static final String OUTPUT = "output";
     public static final long MAX_FILE_BYTES = 256 << 20;
-    public static final String TOO_LARGE = "has more than 256 MiB; split it, or let the model read it with --tool shell";
+    public static final String TOO_LARGE = "has more than 256 MiB; split it, or let the model read it with swarm task submit --tool shell";
     /** The most pages and files of one item. */
     public static final int MAX_SECTIONS = 50_000;
     /** The most characters of a document's text, which is about 4,000 full pages. */

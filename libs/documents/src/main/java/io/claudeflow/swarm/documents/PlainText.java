@@ -12,7 +12,7 @@ public final class PlainText {
     private static final Pattern BINARY = Pattern.compile("[\\x00-\\x06]");
     /** The byte order mark that Windows writes at the start of a UTF-16 file. */
     private static final Pattern UTF_16_BOM = Pattern.compile("\\xFF\\xFE|\\xFE\\xFF");
-    private static final String UNKNOWN_FORMAT = " is neither text, a PDF, a picture, nor a file of an office program; convert it, or let the model read it with --tool shell";
+    private static final String UNKNOWN_FORMAT = " is neither text, a PDF, a picture, nor a file of an office program; convert it, or let the model read it with swarm task submit --tool shell";
 
     private PlainText() {}
 

@@ -69,6 +69,8 @@ public final class FixJob {
     public @Nullable String timeout;
     @Option(names = "--turns", hidden = true)
     public @Nullable Integer turns;
+    @Option(names = "--execution", hidden = true)
+    public @Nullable String execution;
     @Option(names = "--author", hidden = true)
     public @Nullable String author;
 
@@ -81,6 +83,12 @@ public final class FixJob {
         require(!inTurn || !atOnce, "--in-turn does not go with --at-once; remove one of them");
         require(repository != null || !pullRequest && tokenVariable == null,
                 "--pull-request and --token-env need --repo");
+        require(author == null || pullRequest, "--author needs --pull-request");
+        boolean named = !borrowPaths.isEmpty() || !variables.isEmpty();
+        require(!named || repository == null,
+                "--borrow-path and --env do not go with --repo; run the command in a clone without --repo, or set the variable in --setup");
+        require(!named || !Boolean.FALSE.equals(borrow),
+                "--borrow-path and --env do not go with --no-borrow; remove one of them");
         require(repository != null || !context.home().startsWith(context.directory()),
                 "the models would get all files in " + context.directory()
                         + "; change to the folder of a project first");
@@ -107,6 +115,7 @@ public final class FixJob {
         request.setup = setup;
         request.sandbox = sandbox;
         request.timeout = timeout;
+        request.execution = execution;
         request.inputs.paths = repository == null ? List.of(Path.of(".")) : List.of();
         request.inputs.borrow = borrow;
         request.inputs.named.paths = borrowPaths;

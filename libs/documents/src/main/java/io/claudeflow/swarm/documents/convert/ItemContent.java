@@ -131,7 +131,7 @@ final class ItemContent {
             return (long) zip.members().stream().mapToDouble(member -> member.file().size()).sum();
         } catch (IOException e) {
             throw new UnreadableException(
-                    "is damaged or incomplete; get another copy, or let the model examine it with --tool shell");
+                    "is damaged or incomplete; get another copy, or let the model examine it with swarm task submit --tool shell");
         }
     }
 

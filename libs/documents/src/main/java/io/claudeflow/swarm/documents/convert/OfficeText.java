@@ -115,7 +115,7 @@ final class OfficeText {
             throws IOException {
         if (!PARSER.getSupportedTypes(new ParseContext()).contains(type)) {
             throw new UnreadableException("is a file of the type " + type
-                    + ", which cannot be read, or it is damaged; unpack or convert it, or let the model read it with --tool shell");
+                    + ", which cannot be read, or it is damaged; unpack or convert it, or let the model read it with swarm task submit --tool shell");
         }
         if (type.getSubtype().equals("rtf")) {
             RichText.rewrite(file, warnings);

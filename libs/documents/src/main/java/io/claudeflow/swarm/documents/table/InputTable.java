@@ -36,7 +36,7 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
             "SQLite format 3",
             "it is a database; export its table with: sqlite3 -header -csv FILE 'select * from TABLE'",
             "\\x1F\\x8B", "it is compressed; unpack it with gunzip",
-            "%PDF-", "it is a PDF; to ask about documents, use --input with --each");
+            "%PDF-", "it is a PDF; to ask about documents, use swarm extract without --rows, or swarm task submit with --input and --each");
 
     /**
      * Throws IllegalArgumentException with the cause.

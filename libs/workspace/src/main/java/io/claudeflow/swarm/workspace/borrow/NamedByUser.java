@@ -51,8 +51,10 @@ final class NamedByUser {
 
     private void addVariable(String name, Map<String, String> ofShell) {
         if (!name.matches("[A-Za-z_]\\w*")) {
-            throw invalid(
-                    "--env takes only the name of a variable; set its value in your terminal, as in: NAME=VALUE swarm task submit --env NAME");
+            // The value may be a secret, and so may a word that is no assignment.
+            var meant = name.matches("(?s)[A-Za-z_]\\w{0,40}=[^=].*") ? name.substring(0, name.indexOf('=')) : "NAME";
+            throw invalid("--env takes only the name of a variable; run export " + meant
+                    + "=VALUE, and then the same command with --env " + meant);
         }
         if (name.matches("PATH|HOME|TMPDIR|PWD|KUBECONFIG|(SWARM|AGENT)_.*")) {
             throw invalid("--env " + name + ": the swarm sets this variable itself");

@@ -88,7 +88,7 @@ public final class InputOptions {
         Usage.require(local.isPresent() || !Boolean.TRUE.equals(borrow),
                 "--borrow needs a local swarm; on a cluster, install dependencies with --setup");
         Usage.require(local.isPresent() || !named.given(),
-                "--borrow-path and --env need a local swarm; on a cluster, add files with --input, and variables from a Secret with spec.environment");
+                "--borrow-path and --env need a local swarm; on a cluster, put such files among the inputs, and give variables from a Secret with spec.environment of a manifest");
         if (local.isEmpty() || !Objects.requireNonNullElse(borrow, named.given() || runsCommands && !hasItems(spec))) {
             return;
         }

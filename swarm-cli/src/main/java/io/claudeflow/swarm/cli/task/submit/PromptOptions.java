@@ -69,7 +69,7 @@ public final class PromptOptions {
         if (prompt == null) {
             throw new SwarmException(ErrorCode.INVALID, "--stdin needs --prompt");
         }
-        var input = ScriptFile.standardInput("save it as a file, and name that with --input");
+        var input = ScriptFile.standardInput("save it as a file among the inputs, and name that in the prompt");
         require(!input.isBlank(), "standard input is empty, so the prompt would lack its text");
         return prompt.equals("-") ? input : prompt + "\n\n" + input;
     }
