@@ -87,7 +87,9 @@ class Command:
             given.seek(0)
             try:
                 process = subprocess.Popen([self._program, *verb.split(), *self._selection, *words], cwd=folder, stdin=given, stdout=output,
-                                           stderr=subprocess.PIPE, env={**os.environ, "KUBECONFIG": self._kubeconfig, "SWARM_TEMPORARY_REPORT": "1"},
+                                           stderr=subprocess.PIPE,
+                                           env={**os.environ, "KUBECONFIG": self._kubeconfig, "SWARM_TEMPORARY_REPORT": "1",
+                                                "TMPDIR": tempfile.gettempdir()},
                                            encoding="utf-8", errors="replace")
             except OSError as error:
                 raise SwarmError(f"swarm {verb} cannot start: {error}") from None

@@ -5,16 +5,17 @@ import re
 import ssl
 import subprocess
 import tempfile
+import warnings
 import weakref
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 import httpx
 
 from . import _command
-from ._errors import SwarmError
+from ._errors import SwarmError, SwarmWarning
 
 #: The exit code of the command when no swarm answers.
 NOT_RUNNING = 3
@@ -99,7 +100,7 @@ def start_proxy(options: list[str]) -> Access:
         for line in process.stdout or ():
             if printed := re.search(r"SWARM_URL=(\S+) SWARM_TOKEN=(\S+)", line):
                 access = at_proxy(printed[1], printed[2])
-                access.close = weakref.finalize(access, stop, process)
+                access.close = weakref.finalize(access, stop, process, open(os.dup(errors.fileno()), errors="replace"))  # noqa: SIM115
                 access.by_command = True
                 return access
         process.communicate()
@@ -108,6 +109,12 @@ def start_proxy(options: list[str]) -> Access:
         raise SwarmError(errors.read().strip() + ("; or use Swarm(start=True)" if may_start else ""))
 
 
-def stop(process: "subprocess.Popen[str]") -> None:
-    process.terminate()
-    process.communicate()
+def stop(process: "subprocess.Popen[str]", errors: IO[str]) -> None:
+    """In CI the swarm stops with the proxy, which then says if tasks are unfinished."""
+    with errors:
+        known = errors.seek(0, os.SEEK_END)
+        process.terminate()
+        process.communicate()
+        errors.seek(known)
+        if text := errors.read().strip():
+            warnings.warn(text, SwarmWarning, stacklevel=1)

@@ -55,7 +55,7 @@ class Swarm:
         self.close()
 
     def close(self) -> None:
-        """The tasks go on."""
+        """The tasks go on, unless this is CI and the swarm ends with this client."""
         self._connection.close()
 
     def fix(self, check: str, *, prompt: str | None = None, apply: bool = False, folder: _files.StrPath = ".", candidates: int | None = None,

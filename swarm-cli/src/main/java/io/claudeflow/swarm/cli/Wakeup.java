@@ -7,6 +7,7 @@ import io.claudeflow.swarm.cli.up.AutoStart;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
 
 /** Decides what a command needs of a local swarm that has stopped by itself. */
@@ -59,7 +60,7 @@ final class Wakeup {
         }
         // In CI, the swarm would stop before the work of a command that does not wait for it.
         boolean outlived = FOR_OTHER_CLIENTS.contains(command)
-                || options.containsKey("--wait") && !typed.hasMatchedOption("--wait");
+                || options.containsKey("--wait") && Stream.of("--wait", "--sample", "--output").noneMatch(typed::hasMatchedOption);
         return inCi && outlived ? Need.NOTHING : Need.WHOLE_SWARM;
     }
 }

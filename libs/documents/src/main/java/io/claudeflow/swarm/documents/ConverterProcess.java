@@ -33,7 +33,9 @@ final class ConverterProcess {
     private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
 
     ConverterProcess() throws IOException {
-        folder = Files.createTempDirectory("swarm-converter-");
+        // A swarm may outlive the TMPDIR of the command that has started it.
+        var temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        folder = Files.createTempDirectory(Files.createDirectories(temporary), "swarm-converter-");
         var builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + HEAP_MIB + "m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError",
                 "-XX:-UsePerfData", "-Xlog:disable", "-Djava.awt.headless=true", "-Djava.io.tmpdir=" + folder,

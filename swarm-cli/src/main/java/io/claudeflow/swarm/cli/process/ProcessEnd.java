@@ -10,13 +10,13 @@ import java.util.concurrent.locks.LockSupport;
 public final class ProcessEnd {
     private static final List<Runnable> ON_SIGNAL = new CopyOnWriteArrayList<>();
     private static final Map<Object, Runnable> LAST = new ConcurrentHashMap<>();
-    private static final Thread HOOK = new Thread(ProcessEnd::signalled, "signal");
+    private static volatile boolean signalled;
 
     private ProcessEnd() {}
 
     /** Called once, before the command runs. */
     public static void install() {
-        Runtime.getRuntime().addShutdownHook(HOOK);
+        Runtime.getRuntime().addShutdownHook(new Thread(ProcessEnd::onShutdown, "signal"));
     }
 
     /** Closing it withdraws its action. */
@@ -39,22 +39,27 @@ public final class ProcessEnd {
 
     /** Runs the last actions of a command that has ended. After a signal it never returns, because the JVM ends after all hooks. */
     public static void finish() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(HOOK);
-        } catch (IllegalStateException signalled) {
-            while (true) {
-                LockSupport.park();
-            }
+        if (!signalled) {
+            runLast();
         }
-        LAST.values().forEach(Runnable::run);
+        while (signalled) {
+            LockSupport.park();
+        }
     }
 
-    private static void signalled() {
+    /** A signal during these actions waits for them. */
+    private static synchronized void runLast() {
+        LAST.values().forEach(Runnable::run);
+        LAST.clear();
+    }
+
+    private static void onShutdown() {
+        signalled = true;
         try {
             for (var thread : ON_SIGNAL.stream().map(Thread.ofPlatform()::start).toList()) {
                 thread.join();
             }
-            LAST.values().forEach(Runnable::run);
+            runLast();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
