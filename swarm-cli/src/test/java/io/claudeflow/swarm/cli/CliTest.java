@@ -4,12 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.cli.local.DataDirectory;
+import io.claudeflow.swarm.cli.local.Lifetime;
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CliTest {
     @TempDir
@@ -44,6 +52,38 @@ class CliTest {
         fails(2, "swarm: --kubeconfig names " + folder.resolve("none")
                 + ", which cannot be read; name a kubeconfig, or "
                 + "leave it out to talk to the local swarm", "status", "--kubeconfig", "none");
+    }
+
+    @Test
+    void anOptionThatAJobLacksGetsAHintThatWorksThere() {
+        fails(2, "swarm: swarm fix has no option --wait; it always waits, so leave that out", "fix", "true", "--wait");
+        fails(2, "swarm: swarm extract has no option --env; it runs no commands, so leave that out; for the provider's"
+                + " key, use --key-env NAME", "extract", "a.pdf", "--env=A=secret");
+        fails(2, "swarm: swarm extract has no option --raw; swarm task submit has it, and its --help shows how to do"
+                + " the same work there", "extract", "a.pdf", "--raw");
+        fails(2, "swarm: --borrow-path and --env do not go with --no-borrow; remove one of them", "fix", "true", "--env",
+                "A", "--no-borrow");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"task diff a,STORED_DATA,STORED_DATA", "status,STORED_DATA,STORED_DATA",
+        "task wait a,WHOLE_SWARM,WHOLE_SWARM", "task submit --wait a.sh,WHOLE_SWARM,WHOLE_SWARM",
+        "task submit a.sh,WHOLE_SWARM,NOTHING", "endpoint memory,WHOLE_SWARM,NOTHING", "fix true,NOTHING,NOTHING",
+        "down,NOTHING,NOTHING", "version,NOTHING,NOTHING"})
+    void aCommandWakesWhatItNeeds(String command, Wakeup.Need usually, Wakeup.Need inCi) {
+        var context = new CommandContext(Terminal.ofProcess(Map.of()), Map.of(), folder);
+        var typed = Cli.commandLine(context).parseArgs(command.split(" ")).asCommandLineList().getLast().getParseResult();
+
+        assertEquals(List.of(usually, inCi), List.of(Wakeup.need(typed, false), Wakeup.need(typed, true)));
+    }
+
+    @Test
+    void downSucceedsForASwarmThatHasStoppedByItself() throws IOException {
+        var data = Files.createDirectories(folder.resolve("data"));
+        Lifetime.WITH_COMMANDS.write(new DataDirectory(data, ""));
+
+        assertEquals(0, shell.run("down", "--data-dir", "data"));
+        assertEquals("the swarm in " + data + " has already stopped. Its state is kept.\n", shell.out());
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.terminal.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -111,7 +113,31 @@ class LauncherTest {
         assertEquals("", off.out() + off.err());
         var made = bash(Map.of(), train);
         assertTrue(made.out().contains("25.0.1-client.aot\n25.0.1-up.aot"), made::toString);
+    }
 
+    @ParameterizedTest
+    @CsvSource({"CI,true,true", "CI,True,true", "CI,1,true", "CI,woodpecker,true", "TF_BUILD,True,true",
+        "TEAMCITY_VERSION,2025.03,true", "CODEBUILD_BUILD_ID,a:1,true", "CI,false,false", "CI,False,false",
+        "CI,0,false", "CI,'',false"})
+    void inCiNoCacheIsMadeAndTheCommandAgrees(String name, String value, boolean inCi)
+            throws IOException, InterruptedException {
+        var variables = Map.of(name, value);
+
+        var ran = bash(variables, "lib=$PWD; jdk=none; train() { :; }; aot_option up; wait; ls");
+
+        assertEquals(!inCi, ran.out().contains("training-1"));
+        assertEquals(inCi, new CommandContext(Terminal.ofProcess(variables), variables, folder).inCi());
+    }
+
+    @Test
+    void javaGetsTmpdirAsAnAbsolutePath() throws IOException, InterruptedException {
+        var temporary = Files.createDirectories(folder.resolve("my tmp")).toRealPath();
+        var script = "options=(first); temporary_folder; printf '%s\\n' \"${options[@]}\"";
+
+        assertEquals("first\n-Djava.io.tmpdir=" + temporary + "\n", bash(Map.of("TMPDIR", "my tmp"), script).out());
+        var missing = bash(Map.of("TMPDIR", "none"), script);
+        assertEquals("first\n", missing.out());
+        assertTrue(missing.err().contains("none, which is no folder"), missing::toString);
     }
 
     @ParameterizedTest

@@ -103,6 +103,8 @@ record Command(List<String> words, Map<String, String> environment, Path folder)
 
     private Process start(ProcessBuilder builder) throws IOException {
         var merged = new HashMap<>(builder.environment());
+        // A test that is about CI sets the variable itself.
+        merged.keySet().removeAll(List.of("CI", "TF_BUILD", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID"));
         merged.putAll(environment);
         builder.environment().clear();
         builder.environment().putAll(merged);
