@@ -23,7 +23,7 @@ export function taskList(state, place) {
     <div class="toolbar">
       <nav class="tabs" aria-label="Phase">${tabs.filter(({ name, count }) => count || name === phase || !name).map(({ name, count }) => html`
         <a href=${withQuery({ phase: name, page: '' })} aria-current=${String(name === phase)}>${name || 'All'} <small>${grouped(count)}</small></a>`)}</nav>
-      <input type="search" aria-label="Search tasks" placeholder="Search names, folders and messages" .value=${words} @input=${filterBy('q')}>
+      <input type="search" aria-label="Search tasks" placeholder="Search tasks and folders" .value=${words} @input=${filterBy('q')}>
       ${by || people.length > 1 ? html`<select aria-label="Person" @change=${filterBy('by')}><option value="">All people</option>
         ${people.map(name => html`<option value=${name} .selected=${name === by}>${name}</option>`)}</select>` : nothing}
       <a class="button" href="#/submit?prompt=1">New prompt</a>

@@ -25,7 +25,7 @@ class JobListsIT {
         try (var provider = new ScriptedProvider(); var swarm = new LlmSwarm(local, NAMESPACE)) {
             swarm.apply(
                     "topology: mesh\nreplicas: 1\nhiveMind: {replicas: 1}\nmemory: {replication: 1, persistence: true}\nneural: {enabled: false}\nagentTemplate: {llm: "
-                            + provider.llm().replaceFirst("}$", ", prices: {scripted: {input: 30, output: 150}}}") + "}")
+                            + provider.llm().replaceFirst("}$", ", prices: {scripted: {input: 30, output: 150, currency: USD}}}") + "}")
                     .ready();
             provider.model = JobListsIT::reply;
             var terminal = new Terminal(local::bash).with("cd " + folder + "; job() { swarm \"$@\" -n " + NAMESPACE
@@ -38,14 +38,14 @@ class JobListsIT {
                     cd ..; echo 'Zoë pays.' > invoices/a.txt; echo 'Ann pays.' > invoices/b.txt
                     job extract invoices --fields payer
                     printf 'text\\nfine\\nillegible\\n' > reviews.csv
-                    job extract reviews.csv --fields payer
+                    job extract reviews.csv --fields payer --items-per-task 1
                     """);
 
             for (var command : List.of("swarm task list", "swarm status")) {
                 terminal.stdout(command + " -n " + NAMESPACE)
-                        .says("  proven; cost 0.0", "/shop: grep 42 price", "  not proven",
+                        .says("  proven; $0.0", "/shop: grep 42 price", "  not proven",
                                 "/shop: test -s price \"Raise the <b>price</b>.\"", "  over budget",
-                                "2 documents, 1 to check; cost 0.009", "/invoices: payer", "2 rows, 1 failed; cost 0.0",
+                                "2 documents, 1 to check; $0.009", "/invoices: payer", "2 rows, 1 failed; $0.0",
                                 "/reviews.csv: payer; row 2 failed")
                         .doesNotSay("NOT FINE")
                         .doesNotSay(".status");

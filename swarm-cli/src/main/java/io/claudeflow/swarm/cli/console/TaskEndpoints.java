@@ -13,6 +13,7 @@ import io.claudeflow.swarm.cli.task.TaskRetry;
 import io.claudeflow.swarm.cli.task.client.ArtifactDownload;
 import io.claudeflow.swarm.cli.task.client.LedgerTask;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskDraft;
 import io.claudeflow.swarm.cli.task.client.TaskFinder;
 import io.claudeflow.swarm.cli.task.client.Tasks;
@@ -253,6 +254,7 @@ final class TaskEndpoints {
         if (named.resource() == null) {
             return swarm.post(named.path() + "/retry", call.body());
         }
+        TablePart.all(swarm.api(), named.resource()).forEach(part -> TablePart.markCancelled(swarm.api(), part, false));
         new TaskRetry(call.body().path("all").asBoolean(), Map.of(), JsonNodeFactory.instance.objectNode(), corrections,
                 null, null, call.body().path("items").valueStream().map(JsonNode::asText).toList())
                 .send(swarm.api(), named.resource());
@@ -260,6 +262,11 @@ final class TaskEndpoints {
     }
 
     private Object cancel(NamedTask named) throws InterruptedException {
+        if (named.resource() != null && TablePart.of(named.resource()).isPresent()) {
+            TablePart.markCancelled(swarm.api(), named.resource(), true);
+            TablePart.all(swarm.api(), named.resource()).forEach(part -> tasks.cancel(part.name()));
+            return Map.of("cancelled", true);
+        }
         return named.resource() == null
                 ? swarm.post(named.path() + "/cancel", JsonNodeFactory.instance.objectNode())
                 : Map.of("cancelled", tasks.cancel(named.name()));

@@ -29,6 +29,11 @@ public final class Interrupted {
         return task.map("metadata.annotations").containsKey(Interruption.GENERATION) || Waiters.any(task);
     }
 
+    /** Whether a command has lately said that it waits for the task. */
+    public static boolean isAwaited(KubeObject task) {
+        return Waiters.keys(task).stream().anyMatch(key -> Waiters.isAlive(task, key, false));
+    }
+
     /** Whether it has neither ended nor been told to. */
     public static boolean isOpen(KubeObject task) {
         return TaskEnd.of(task).isEmpty() && !task.json().at("/spec/cancel").asBoolean();

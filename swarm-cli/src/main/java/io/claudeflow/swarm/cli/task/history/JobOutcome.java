@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.task.history;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.task.client.Duplicates;
 import io.claudeflow.swarm.cli.task.client.Interrupted;
+import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.patch.EarlierVerdicts;
 import io.claudeflow.swarm.cli.terminal.Line;
@@ -81,14 +82,11 @@ public record JobOutcome(String phase, String verdict, String detail, boolean in
 
     /** @param count how many parts the table has when all are submitted */
     static JobOutcome ofTable(List<KubeObject> parts, int count) {
-        var phases = parts.stream().map(TaskRow::phaseOf).toList();
-        var phase = PRECEDENCE.stream().filter(phases::contains).findFirst().orElse("Pending");
         var statuses = parts.stream().map(TaskStatus::ofResource).toList();
         boolean ended = statuses.stream().allMatch(TaskStatus::hasEnded);
-        boolean overBudget = statuses.stream().anyMatch(JobOutcome::isOverBudget);
-        // Only the command submits parts. One that was killed between two of them has suspended none.
-        boolean interrupted = parts.stream().anyMatch(Interrupted::is)
-                || ended && parts.size() < count && !overBudget && !phase.equals("Cancelled");
+        boolean overBudget = ended && statuses.stream().anyMatch(JobOutcome::isOverBudget);
+        var phase = phaseOfTable(parts, ended && !overBudget && lacksLaterParts(parts.getLast(), count));
+        boolean interrupted = parts.stream().anyMatch(Interrupted::is) || ended && phase.equals("Suspended");
         var words = new ArrayList<String>();
         if (interrupted || overBudget || phase.equals("Cancelled")) {
             words.add(interrupted ? "interrupted" : overBudget ? "over budget" : "cancelled");
@@ -112,9 +110,25 @@ public record JobOutcome(String phase, String verdict, String detail, boolean in
                         .filter(part -> List.of("Failed", "Refused", "Pending").contains(TaskRow.phaseOf(part)))
                         .map(part -> cause(part).replaceFirst("^\\d+ of \\d+ \\w+ failed \\(.*?\\); ", "")),
                 others.stream());
-        return new JobOutcome(interrupted && ended ? "Suspended" : phase,
-                words.isEmpty() ? "no rows yet" : String.join(", ", words),
+        return new JobOutcome(phase, words.isEmpty() ? "no rows yet" : String.join(", ", words),
                 interrupted ? "" : detail.findFirst().orElse(""), interrupted);
+    }
+
+    /** Only a command submits parts. It may be uploading the next one, or have been killed between two of them. */
+    private static String phaseOfTable(List<KubeObject> parts, boolean betweenParts) {
+        if (betweenParts) {
+            return parts.stream().anyMatch(TablePart::isCancelled)
+                    ? "Cancelled"
+                    : parts.stream().anyMatch(Interrupted::isAwaited) ? "Running" : "Suspended";
+        }
+        var phases = parts.stream().map(TaskRow::phaseOf).toList();
+        return PRECEDENCE.stream().filter(phases::contains).findFirst().orElse("Pending");
+    }
+
+    /** A part whose items have all failed has a fault that stops its table, such as a refused key. */
+    private static boolean lacksLaterParts(KubeObject last, int count) {
+        return TablePart.of(last).filter(part -> part.number() < count).isPresent()
+                && ReleasedTexts.failedItems(last.text("status.message")) < steps(last, 1);
     }
 
     static boolean hasDocuments(KubeObject task) {

@@ -57,7 +57,9 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
         var first = ofResource(parts.getFirst(), prefix);
         var job = JobSummary.of(parts, true).orElseThrow();
         var ends = parts.stream().flatMap(part -> part.instant("status.finishedAt").stream()).toList();
-        var ended = ends.size() < parts.size() || job.outcome().interrupted() ? null : Collections.max(ends);
+        var ended = ends.size() < parts.size() || List.of("Running", "Suspended").contains(job.outcome().phase())
+                ? null
+                : Collections.max(ends);
         return new TaskRow(first.name, first.uid, first.from, job.outcome().phase(), first.submitted, ended,
                 ended == null || ended.isBefore(first.submitted)
                         ? ""

@@ -101,6 +101,20 @@ class TaskTableTest {
     }
 
     @Test
+    void aTableThatLacksPartsIsInterruptedOnlyIfNothingElseHasStoppedIt() {
+        var cancelled = part(1, "phase: Completed");
+        cancelled.json().withObject("/metadata/annotations").put("swarm.claudeflow.io/table-cancelled", "true");
+        var awaited = part(1, "phase: Completed");
+        awaited.json().withObject("/metadata/annotations").put("waiting.swarm.claudeflow.io/1-a", "2999-01-01T00:00:00Z");
+
+        assertTrue(message(cancelled).startsWith("cancelled, 1 of 3 parts"));
+        assertTrue(message(awaited).startsWith("1 of 3 parts"));
+        assertTrue(message(part(3, "phase: Completed")).startsWith("1 of 3 parts"), "the others were deleted");
+        assertTrue(message(part(1, "phase: Failed, message: '2000 of 2000 rows failed (1); row 1 failed: no key'"))
+                .matches("1 of 3 parts, .*no key"));
+    }
+
+    @Test
     void onlyAJobThatASignalHasSuspendedSaysHowToGoOn() {
         var metadata = "labels: {swarm.claudeflow.io/job: fix}, annotations: {swarm.claudeflow.io/interrupted: '%d'}";
 
