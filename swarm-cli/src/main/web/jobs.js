@@ -6,6 +6,7 @@ import { taskLink } from './place.js';
 import { ago, badge, took } from './widgets.js';
 
 const COLUMNS = ['Name', 'Phase', 'What', 'Outcome', 'Cost', 'Submitted'];
+const PLACE_CHARS = 70;
 
 /** @param {TaskRow} task */
 export const searchText = ({ name, message, job }) => `${name} ${message} ${job ? `${job.place} ${job.work} ${job.outcome.verdict}` : ''}`;
@@ -20,7 +21,7 @@ export function jobTable(state, tasks) {
         <td><a href=${taskLink(task.uid, task.name)}>${task.name}</a>${severalPeople ? html`<p class="muted">${task.submittedBy}</p>` : nothing}</td>
         <td>${badge(task.phase)}</td>
         <td>${task.job ? subject(task.job) : html`<span class="muted">a task from ${task.submittedBy || task.from}</span>`}</td>
-        <td>${task.job ? outcome(state, task, task.job) : clamped(task.message)}</td>
+        <td>${task.job ? outcome(state, task, task.job) : clamped(task.message === 'completed' ? '' : task.message)}</td>
         <td>${task.job?.cost}</td>
         <td>${ago(task.submitted)}${task.duration ? html` <p class="muted">took ${took(task.duration)}</p>` : nothing}</td></tr>`)}</tbody>
     </table>`;
@@ -29,8 +30,11 @@ export function jobTable(state, tasks) {
 /** @param {string} text @param {string} [style] */
 const clamped = (text, style = '') => text ? html`<p class=${style} title=${text}>${text}</p>` : nothing;
 
+/** The end of a long path says most. @param {string} place */
+const shortened = place => [...place].length > PLACE_CHARS ? `…${[...place].slice(-PLACE_CHARS).join('')}` : place;
+
 /** @param {Job} job */
-const subject = ({ place, work }) => html`${clamped(place)} ${work ? html`<p title=${work}><code>${work}</code></p>` : nothing}`;
+const subject = ({ place, work }) => html`<div title=${place}>${shortened(place)}</div> ${work ? html`<p title=${work}><code>${work}</code></p>` : nothing}`;
 
 /** @param {SwarmState} state @param {TaskRow} task @param {Job} job */
 const outcome = (state, task, { outcome: { verdict, detail, interrupted } }) =>

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What lists say about a job of {@code swarm fix} or {@code swarm extract}. Each text is one printable line of a bounded length, and may be empty.
@@ -86,16 +87,22 @@ public record JobSummary(String place, String work, JobOutcome outcome, String c
                 .orElse("");
     }
 
-    /** Tokens stand in for a cost that is not fully known. */
+    /** Tokens stand in for a cost that is not known. */
     private static String cost(List<KubeObject> parts) {
         var usages = parts.stream().flatMap(part -> TokenUsage.of(part.json().at("/status/usage")).stream()).toList();
         if (usages.stream().allMatch(usage -> usage.calls() == 0)) {
             return "no calls";
         }
-        var costs = usages.stream().map(TokenUsage::cost).toList();
-        if (costs.stream().allMatch(cost -> cost.amount() != null)
-                && costs.stream().map(cost -> cost.basis().currency()).distinct().count() == 1) {
-            return costs.stream().reduce(UsageCost::plus).flatMap(UsageCost::brief).orElseThrow();
+        var costs = usages.stream()
+                .map(TokenUsage::cost)
+                .flatMap(cost -> cost.amount() != null || cost.models().isEmpty()
+                        ? Stream.of(cost)
+                        : cost.models().stream())
+                .toList();
+        var priced = costs.stream().filter(cost -> cost.amount() != null).toList();
+        if (priced.stream().map(cost -> cost.basis().currency()).distinct().count() == 1) {
+            var sum = priced.stream().reduce(UsageCost::plus).flatMap(UsageCost::brief).orElseThrow();
+            return priced.size() == costs.size() ? sum : "at least " + sum.replace("about ", "");
         }
         long tokens = usages.stream().mapToLong(usage -> usage.inputTokens() + usage.outputTokens()).sum();
         return (tokens < THOUSAND

@@ -78,7 +78,7 @@ public record TaskTable(Terminal terminal, UnaryOperator<String> selection, Inst
             case "TOOK" -> task.duration();
             case "UID" -> task.uid();
             case "BY" -> task.submittedBy();
-            case "COST" -> job == null ? "" : job.cost().replace("about ", "~");
+            case "COST" -> job == null ? "" : job.cost().replace("about ", "~").replace("at least ", ">");
             default -> job != null
                     ? folds ? job.outcome().verdict() : UNCUT
                     : task.message().equalsIgnoreCase(task.phase()) ? "" : task.message();

@@ -79,6 +79,13 @@ class TaskTableTest {
     }
 
     @Test
+    void aCostThatLacksSomeCallsSaysSo() {
+        assertTrue(message(task("fix-a", IN_SHOP, FIX,
+                "phase: Running, usage: {calls: 2, models: [{model: a}, {model: b, cost: 0.25, costBasis: {currency: USD}}]}"))
+                .contains("; at least $0.25; "));
+    }
+
+    @Test
     void jobsAndTasksOfRelease050SayWhatTheyHaveRecorded() {
         var warned = ENDED + "phase: Completed, message: 'completed; see .status.warnings', ";
 
