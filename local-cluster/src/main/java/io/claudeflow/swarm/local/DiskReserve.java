@@ -50,7 +50,9 @@ public final class DiskReserve implements AutoCloseable {
         var file = data.resolve(NAME);
         try {
             if (freeBytes < FULL_BELOW_BYTES && Files.deleteIfExists(file)) {
-                LOG.atWarn().addKeyValue("directory", data).log("the disk is full, so the swarm uses its reserve; make room on it");
+                LOG.atWarn()
+                        .addKeyValue("directory", data)
+                        .log("the disk is full, so the swarm uses its reserve; make room on it");
             } else if (freeBytes > AMPLE_BYTES && file.toFile().length() < (long) MEBIBYTES << 20) {
                 write(file);
             }

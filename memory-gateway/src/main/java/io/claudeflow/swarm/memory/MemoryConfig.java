@@ -74,8 +74,10 @@ public record MemoryConfig(String namespace, String cluster, String clusterUid, 
                 Certificates.from(settings, environment), OtlpTracer.from(settings, "swarm-memory"),
                 S3Storage.from(settings, environment, MemoryVariables.PREFIX, "spec.artifacts.storage"),
                 settings.text(MemoryVariables.ARTIFACTS, ""),
-                settings.optional(MemoryVariables.FOLDER, Optional.<Path>empty(), mount -> Optional.of(environment.path(mount))).orElse(null),
-                settings.optional(MemoryVariables.FOLDER_LIMIT, Long.MAX_VALUE, Long::parseLong), !settings.flag(MemoryVariables.VOLATILE, false));
+                settings.optional(MemoryVariables.FOLDER, Optional.<Path>empty(),
+                        mount -> Optional.of(environment.path(mount))).orElse(null),
+                settings.optional(MemoryVariables.FOLDER_LIMIT, Long.MAX_VALUE, Long::parseLong),
+                !settings.flag(MemoryVariables.VOLATILE, false));
         settings.check();
         return config;
     }

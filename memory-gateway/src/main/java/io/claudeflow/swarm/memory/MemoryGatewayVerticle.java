@@ -114,7 +114,8 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
         var data = TaskStores.of(store, memory, tasks,
                 config.s3() == null ? null : new S3Bucket(vertx, config.s3(), config.artifacts(), folders::list),
                 folder, clock);
-        var artifacts = new ArtifactRequests(data.artifacts(), data.uploads(), data.recorded(), data.space(), tasks, config.store().backend(),
+        var artifacts = new ArtifactRequests(data.artifacts(), data.uploads(), data.recorded(), data.space(), tasks,
+                config.store().backend(),
                 config.persistent());
         var draining = new Draining(vertx, config.host());
         var http = new HttpApiServer(vertx, new MemoryApi(vertx, memory,

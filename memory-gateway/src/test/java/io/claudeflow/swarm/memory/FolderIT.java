@@ -67,7 +67,8 @@ class FolderIT {
             redis = RedisProcess.start(folder, "--aclfile", users.toString(), "--appendonly", "yes");
             open = new OpenMemory(MemoryBackend.REDIS, redis);
             room = open.ask(() -> Future.succeededFuture(new FolderRoom(
-                    new DiskFolder(Objects.requireNonNull(Vertx.currentContext()).owner(), files), limit, System::nanoTime)));
+                    new DiskFolder(Objects.requireNonNull(Vertx.currentContext()).owner(), files), limit,
+                    System::nanoTime)));
             withFolder = TaskStores.of(open.cache, open.memory, this, null, room, CLOCK);
             without = TaskStores.of(open.cache, open.memory, this, null, null, CLOCK);
         }
@@ -89,7 +90,10 @@ class FolderIT {
 
         List<String> names() throws IOException {
             try (var all = Files.walk(files)) {
-                return all.filter(Files::isRegularFile).map(file -> files.relativize(file).toString()).sorted().toList();
+                return all.filter(Files::isRegularFile)
+                        .map(file -> files.relativize(file).toString())
+                        .sorted()
+                        .toList();
             }
         }
 
@@ -97,8 +101,10 @@ class FolderIT {
             var address = URI.create("redis://" + redis.address());
             try (var socket = new Socket(address.getHost(), address.getPort())) {
                 socket.getOutputStream()
-                        .write(("AUTH admin any\r\nCONFIG SET maxmemory " + bytes + "\r\n").getBytes(StandardCharsets.US_ASCII));
-                assertEquals("+OK\r\n+OK\r\n", new String(socket.getInputStream().readNBytes(10), StandardCharsets.US_ASCII));
+                        .write(("AUTH admin any\r\nCONFIG SET maxmemory " + bytes + "\r\n")
+                                .getBytes(StandardCharsets.US_ASCII));
+                assertEquals("+OK\r\n+OK\r\n",
+                        new String(socket.getInputStream().readNBytes(10), StandardCharsets.US_ASCII));
             }
         }
 
@@ -154,7 +160,8 @@ class FolderIT {
 
             assertEquals(MemoryCodes.FULL, refused.code());
             assertTrue(refused.getMessage().contains("spec.artifacts.size"), refused::getMessage);
-            assertEquals(new FileSpace(FileSpace.FOLDER, 2 * MIB, 4 * MIB, 2 * MIB, 4 * MIB), swarm.open.ask(swarm.room::space));
+            assertEquals(new FileSpace(FileSpace.FOLDER, 2 * MIB, 4 * MIB, 2 * MIB, 4 * MIB),
+                    swarm.open.ask(swarm.room::space));
             var entries = swarm.open.ask(() -> swarm.open.cache.list(Artifacts.NAMESPACE, "parts/", "", 10))
                     .stream()
                     .map(part -> "entry " + part.id().key() + " " + part.stored().entry().labels().type());

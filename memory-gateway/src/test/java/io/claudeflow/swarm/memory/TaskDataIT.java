@@ -115,8 +115,10 @@ class TaskDataIT {
     void aJobKeepsEveryPartOfItsConversations() throws IOException {
         var first = "{\"format\":1,\"entries\":[]}";
         var second = "{\"format\":1,\"earlier\":\"" + Sha256.hex(first) + "\"}";
-        Stream.of(first, second).forEach(part -> put(coder, "memory/results/" + Sha256.hex(part), part, TaskData.TASK_HEADER, "job"));
-        put(coder, "memory/conversations/job/1", Json.write(Map.of("checkpoint", Json.write(Map.of("earlier", Sha256.hex(second))))),
+        Stream.of(first, second)
+                .forEach(part -> put(coder, "memory/results/" + Sha256.hex(part), part, TaskData.TASK_HEADER, "job"));
+        put(coder, "memory/conversations/job/1",
+                Json.write(Map.of("checkpoint", Json.write(Map.of("earlier", Sha256.hex(second))))),
                 TaskData.TASK_HEADER, "job");
         var queries = List.of("conversations?prefix=job/", "results?prefix=" + Sha256.hex(first));
         queries.forEach(query -> assertTrue(get(gateway.tokens.ofUser(), query).body().contains("expires"), query));

@@ -174,7 +174,9 @@ final class MeshOperator {
         this.controllers = new Controllers(api.client(), Labels.MESH_OPERATOR, swarm.namespace(), threads, lost)
                 .add(new MeshReportReconciler(new MeshReportParts(swarm, clusters, agents, tasks, clusterSignals,
                         hivemind, ledgerState, entrySync::encryption,
-                        () -> Stream.of(artifacts.space(), artifacts.folder(), writes.condition()).flatMap(Optional::stream).toList(),
+                        () -> Stream.of(artifacts.space(), artifacts.folder(), writes.condition())
+                                .flatMap(Optional::stream)
+                                .toList(),
                         modelSync::report,
                         backups::view, gate, drain,
                         counters,

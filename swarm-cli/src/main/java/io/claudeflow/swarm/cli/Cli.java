@@ -24,7 +24,8 @@ final class Cli {
     static final String TRACE = "SWARM_TRACE";
 
     /** A command that a message recommends. A group of commands takes no option, so its verb belongs to it. */
-    private static final Pattern COMMAND = Pattern.compile("(: |')swarm ((?:(?:llm|task|memory|decision|knowledge|backup) )?[a-z|]+)");
+    private static final Pattern COMMAND = Pattern
+            .compile("(: |')swarm ((?:(?:llm|task|memory|decision|knowledge|backup) )?[a-z|]+)");
     /** Commands that only take the options of a local swarm. */
     private static final Set<String> LOCAL = Set.of("up", "down");
     /** Commands that may wait for a task. */

@@ -23,7 +23,8 @@ import java.util.function.LongSupplier;
  * @param holdsTasksBack whether the swarm is full, and has a task that waits
  * @param interval  between two looks at the disk
  */
-record DiskWatch(Path data, LongSupplier freeBytes, BooleanSupplier holdsTasksBack, Duration interval, Terminal terminal) {
+record DiskWatch(Path data, LongSupplier freeBytes, BooleanSupplier holdsTasksBack, Duration interval,
+        Terminal terminal) {
     /** The swarm gives up its reserve within this time, and may then end the task by itself. */
     private static final int PATIENT_LOOKS = 10;
     /** A task that runs on the reserve gets this long to end. */
@@ -48,7 +49,8 @@ record DiskWatch(Path data, LongSupplier freeBytes, BooleanSupplier holdsTasksBa
                     .anyMatch(ready -> ready.reason().equals("Full"))
                     && Overview.list(api, null, "swarmtasks")
                             .stream()
-                            .anyMatch(task -> task.text("status.phase").equals("Pending") && task.text("spec.schedule.cron").isEmpty());
+                            .anyMatch(task -> task.text("status.phase").equals("Pending")
+                                    && task.text("spec.schedule.cron").isEmpty());
         } catch (SwarmException e) {
             return false;
         }
@@ -60,7 +62,9 @@ record DiskWatch(Path data, LongSupplier freeBytes, BooleanSupplier holdsTasksBa
         while (stuck < PATIENT_LOOKS && onReserve < LOOKS_ON_RESERVE) {
             Thread.sleep(interval);
             long free = freeBytes.getAsLong();
-            stuck = free < DiskReserve.FULL_BELOW_BYTES || free < SCARCE_BYTES && holdsTasksBack.getAsBoolean() ? stuck + 1 : 0;
+            stuck = free < DiskReserve.FULL_BELOW_BYTES || free < SCARCE_BYTES && holdsTasksBack.getAsBoolean()
+                    ? stuck + 1
+                    : 0;
             onReserve = free < NEARLY_FULL_BYTES ? onReserve + 1 : 0;
         }
     }

@@ -60,7 +60,8 @@ final class Wakeup {
         }
         // In CI, the swarm would stop before the work of a command that does not wait for it.
         boolean outlived = FOR_OTHER_CLIENTS.contains(command)
-                || options.containsKey("--wait") && Stream.of("--wait", "--sample", "--output").noneMatch(typed::hasMatchedOption);
+                || options.containsKey("--wait")
+                        && Stream.of("--wait", "--sample", "--output").noneMatch(typed::hasMatchedOption);
         return inCi && outlived ? Need.NOTHING : Need.WHOLE_SWARM;
     }
 }

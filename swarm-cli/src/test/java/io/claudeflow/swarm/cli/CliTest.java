@@ -61,7 +61,8 @@ class CliTest {
                 + " key, use --key-env NAME", "extract", "a.pdf", "--env=A=secret");
         fails(2, "swarm: swarm extract has no option --raw; swarm task submit has it, and its --help shows how to do"
                 + " the same work there", "extract", "a.pdf", "--raw");
-        fails(2, "swarm: --borrow-path and --env do not go with --no-borrow; remove one of them", "fix", "true", "--env",
+        fails(2, "swarm: --borrow-path and --env do not go with --no-borrow; remove one of them", "fix", "true",
+                "--env",
                 "A", "--no-borrow");
     }
 
@@ -72,7 +73,11 @@ class CliTest {
         "down,NOTHING,NOTHING", "version,NOTHING,NOTHING"})
     void aCommandWakesWhatItNeeds(String command, Wakeup.Need usually, Wakeup.Need inCi) {
         var context = new CommandContext(Terminal.ofProcess(Map.of()), Map.of(), folder);
-        var typed = Cli.commandLine(context).parseArgs(command.split(" ")).asCommandLineList().getLast().getParseResult();
+        var typed = Cli.commandLine(context)
+                .parseArgs(command.split(" "))
+                .asCommandLineList()
+                .getLast()
+                .getParseResult();
 
         assertEquals(List.of(usually, inCi), List.of(Wakeup.need(typed, false), Wakeup.need(typed, true)));
     }

@@ -20,7 +20,8 @@ class DiskWatchTest {
 
     private DiskWatch watch(long freeMiB, boolean holdsTasksBack) {
         var out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        return new DiskWatch(Path.of("/data"), () -> freeMiB << 20, () -> holdsTasksBack, Duration.ofMillis(1), new Terminal(out, out, false, false, 24, 80));
+        return new DiskWatch(Path.of("/data"), () -> freeMiB << 20, () -> holdsTasksBack, Duration.ofMillis(1),
+                new Terminal(out, out, false, false, 24, 80));
     }
 
     private boolean namesTheDisk() {

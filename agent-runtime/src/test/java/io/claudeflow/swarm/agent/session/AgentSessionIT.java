@@ -77,7 +77,8 @@ class AgentSessionIT {
                         () -> "http://127.0.0.1:1",
                         Volumes.none(), new LongResults(Future::succeededFuture, null), FindingStore.NONE,
                         ArtifactStore.NONE,
-                        new InputSources.Shared(ArchiveCache.join(workspace.resolve(".swarm"), ""), new GitSource("", Map.of(), Map.of()),
+                        new InputSources.Shared(ArchiveCache.join(workspace.resolve(".swarm"), ""),
+                                new GitSource("", Map.of(), Map.of()),
                                 new ItemCache(workspace, null)),
                         null,
                         Tracer.none(), Map.of(), null, new ModelLookup(null, null, Future::succeededFuture)));

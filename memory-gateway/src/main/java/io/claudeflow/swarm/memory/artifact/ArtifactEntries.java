@@ -49,7 +49,8 @@ final class ArtifactEntries {
     Future<Void> mark(String key, String type, Duration lifetime) {
         return memory
                 .write(WRITER, id(key),
-                        new Change(_ -> new Value("application/octet-stream", new byte[0]), type, lifetime, null, null, 0,
+                        new Change(_ -> new Value("application/octet-stream", new byte[0]), type, lifetime, null, null,
+                                0,
                                 null, null),
                         Condition.NONE)
                 .mapEmpty();

@@ -130,10 +130,10 @@ public final class Artifacts {
                         : Future.succeededFuture())
                 .recover(cause -> has(cause, MemoryCodes.FULL) || has(cause, MemoryCodes.DISK_FULL)
                         || has(cause, ErrorCode.TOO_LARGE)
-                        ? entries.write(UPLOADS + run.name(), REFUSED, _ -> NOTHING)
-                                .transform(_ -> discard(run))
-                                .transform(_ -> Future.failedFuture(cause))
-                        : Future.failedFuture(cause));
+                                ? entries.write(UPLOADS + run.name(), REFUSED, _ -> NOTHING)
+                                        .transform(_ -> discard(run))
+                                        .transform(_ -> Future.failedFuture(cause))
+                                : Future.failedFuture(cause));
     }
 
     private Future<Void> store(Run run, int number, byte[] content) {
@@ -150,22 +150,24 @@ public final class Artifacts {
                     .compose(_ -> s3.put(name, content));
         }
         var files = folder;
-        return get(run, number).recover(cause -> has(cause, ErrorCode.NOT_FOUND) ? Future.succeededFuture(NOTHING) : Future.failedFuture(cause))
+        return get(run, number).recover(
+                cause -> has(cause, ErrorCode.NOT_FOUND) ? Future.succeededFuture(NOTHING) : Future.failedFuture(cause))
                 .compose(before -> {
-            if (content.length > 0 && Arrays.equals(before, content)) {
-                return Future.succeededFuture();
-            }
-            if (files != null) {
-                // The file is written first, so that an entry never promises what is not durable.
-                return requireOpen(run).compose(_ -> files.put(name, content, true))
-                        .compose(_ -> room.write(0, () -> begin.get()
-                                .compose(_ -> count(run.taskUid(), 0))
-                                .compose(_ -> entries.write(PARTS + name, Parts.IN_FOLDER + content.length, _ -> NOTHING))));
-            }
-            int growth = run.step().startsWith(StoredArchive.CHECKPOINT) ? 0 : content.length - before.length;
-            return requireOpen(run).compose(_ -> room.write(content.length,
-                    () -> begin.get().compose(_ -> writeCounted(run, name, content, growth))));
-        });
+                    if (content.length > 0 && Arrays.equals(before, content)) {
+                        return Future.succeededFuture();
+                    }
+                    if (files != null) {
+                        // The file is written first, so that an entry never promises what is not durable.
+                        return requireOpen(run).compose(_ -> files.put(name, content, true))
+                                .compose(_ -> room.write(0, () -> begin.get()
+                                        .compose(_ -> count(run.taskUid(), 0))
+                                        .compose(_ -> entries.write(PARTS + name, Parts.IN_FOLDER + content.length,
+                                                _ -> NOTHING))));
+                    }
+                    int growth = run.step().startsWith(StoredArchive.CHECKPOINT) ? 0 : content.length - before.length;
+                    return requireOpen(run).compose(_ -> room.write(content.length,
+                            () -> begin.get().compose(_ -> writeCounted(run, name, content, growth))));
+                });
     }
 
     /** A complete archive may change only while its attempt is running. An attempt can run again after an earlier ledger has been restored. */
@@ -340,10 +342,12 @@ public final class Artifacts {
     /** Deletes parts, and gives their bytes back to the task. */
     private Future<Long> deleteParts(String taskUid, List<Listed> parts) {
         // Neither files nor checkpoints count towards the limit of a task.
-        return TaskEntries.freeEach(parts, part -> contents.delete(part).map(deleted -> deleted ? Parts.length(part) : 0L))
-                .compose(bytes -> bytes == 0 || hasFolder() || Run.of(parts.getFirst()).step().startsWith(StoredArchive.CHECKPOINT)
-                        ? Future.succeededFuture(bytes)
-                        : count(taskUid, -bytes).map(bytes));
+        return TaskEntries
+                .freeEach(parts, part -> contents.delete(part).map(deleted -> deleted ? Parts.length(part) : 0L))
+                .compose(bytes -> bytes == 0 || hasFolder()
+                        || Run.of(parts.getFirst()).step().startsWith(StoredArchive.CHECKPOINT)
+                                ? Future.succeededFuture(bytes)
+                                : count(taskUid, -bytes).map(bytes));
     }
 
     private Future<List<Boolean>> deleteAll(String prefix) {

@@ -82,7 +82,8 @@ record Claims(ArtifactEntries entries) {
                 // A memory that takes no entry at all takes no claim either.
                 .recover(cause -> has(cause, MemoryCodes.FULL) ? Future.succeededFuture() : Future.failedFuture(cause))
                 .compose(_ -> entries.list(CLAIMS + upload + "/"))
-                .compose(now -> versions(known).containsAll(versions(now)) ? deletion.get() : Future.succeededFuture(0L))
+                .compose(
+                        now -> versions(known).containsAll(versions(now)) ? deletion.get() : Future.succeededFuture(0L))
                 .eventually(() -> entries.delete(id(key)));
     }
 

@@ -94,7 +94,8 @@ public final class FolderRoom {
     /** Nothing gives way on a disk that something else has filled, because that would lose files and might not help. */
     private Future<Void> reclaim(long bytes) {
         long overLimit = usage.usedBytes() + bytes - limitBytes;
-        long wanted = Math.max(overLimit, Math.min(DISK_COMFORT_BYTES, usage.diskBytes() / 5) + bytes - usage.diskFreeBytes());
+        long wanted = Math.max(overLimit,
+                Math.min(DISK_COMFORT_BYTES, usage.diskBytes() / 5) + bytes - usage.diskFreeBytes());
         if (wanted <= 0 || diskRoom(usage) < 0 || fits(bytes) && nanos.getAsLong() - backoffUntil < 0) {
             return Future.succeededFuture();
         }
@@ -122,7 +123,8 @@ public final class FolderRoom {
     private SwarmException full(long bytes) {
         return admitted + bytes > diskRoom(usage)
                 ? MemoryCodes.diskFull()
-                : new SwarmException(MemoryCodes.FULL, "the folder for the files of tasks is full: " + (usage.usedBytes() >> 20)
+                : new SwarmException(MemoryCodes.FULL, "the folder for the files of tasks is full: "
+                        + (usage.usedBytes() >> 20)
                         + " of its " + (limitBytes >> 20)
                         + " MiB are used; delete tasks, or make spec.artifacts.size of the SwarmCluster larger");
     }

@@ -41,7 +41,10 @@ public final class FolderUpkeep {
         return entries.list(Parts.PREFIX).compose(parts -> {
             Future<Long> moved = Future.succeededFuture(0L);
             long selected = 0;
-            for (var batch : parts.stream().filter(Parts::inMemory).gather(Gatherers.windowFixed(PARALLEL_MOVES)).toList()) {
+            for (var batch : parts.stream()
+                    .filter(Parts::inMemory)
+                    .gather(Gatherers.windowFixed(PARALLEL_MOVES))
+                    .toList()) {
                 if (selected >= bytes) {
                     break;
                 }

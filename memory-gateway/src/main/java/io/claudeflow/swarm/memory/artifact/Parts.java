@@ -51,7 +51,8 @@ record Parts(ArtifactEntries entries, @Nullable Bucket s3, @Nullable Bucket fold
         }
         return Future.failedFuture(inFolder(part)
                 ? withoutFolder()
-                : new SwarmException(ErrorCode.NOT_FOUND, "the part is in S3, but the SwarmCluster no longer has spec.artifacts.path"));
+                : new SwarmException(ErrorCode.NOT_FOUND,
+                        "the part is in S3, but the SwarmCluster no longer has spec.artifacts.path"));
     }
 
     /** A gateway from before the swarm got its folder must not take the files for lost. */
@@ -71,6 +72,7 @@ record Parts(ArtifactEntries entries, @Nullable Bucket s3, @Nullable Bucket fold
     /** Completes with false if another request has deleted the part already. */
     Future<Boolean> delete(Listed part) {
         var bucket = bucket(part);
-        return (bucket == null ? Future.succeededFuture() : bucket.delete(name(part))).compose(_ -> entries.delete(part.id()));
+        return (bucket == null ? Future.succeededFuture() : bucket.delete(name(part)))
+                .compose(_ -> entries.delete(part.id()));
     }
 }

@@ -60,8 +60,9 @@ public record SavedFiles(@Nullable FolderRoom room) {
                 .compose(known -> known.isPresent()
                         ? Future.succeededFuture()
                         : folder.put(Parts.name(part), content, false)
-                                .compose(_ -> store.write(id, with(entry, Parts.IN_FOLDER + content.length, new byte[0]),
-                                        EntryStore.NONE)));
+                                .compose(
+                                        _ -> store.write(id, with(entry, Parts.IN_FOLDER + content.length, new byte[0]),
+                                                EntryStore.NONE)));
     }
 
     private static Entry with(Entry entry, String type, byte[] content) {

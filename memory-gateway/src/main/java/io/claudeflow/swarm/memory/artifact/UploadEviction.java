@@ -67,7 +67,9 @@ public final class UploadEviction implements FileKind {
             if (!name.startsWith(StoredArchive.UPLOAD)) {
                 return artifacts.delete(name);
             }
-            return touchedWithin(task, SpareUploads.CLAIM_LIFETIME) ? Future.succeededFuture(0L) : delete(name, List.of());
+            return touchedWithin(task, SpareUploads.CLAIM_LIFETIME)
+                    ? Future.succeededFuture(0L)
+                    : delete(name, List.of());
         });
     }
 
@@ -87,17 +89,21 @@ public final class UploadEviction implements FileKind {
         }
         Predicate<Listed> helps = inFolder ? Parts::inFolder : Parts::inMemory;
         return entries.list(Artifacts.TASKS + StoredArchive.UPLOAD)
-                .compose(indexed -> indexed.isEmpty() ? Future.succeededFuture(List.<Candidate>of()) : candidates(indexed))
+                .compose(indexed -> indexed.isEmpty()
+                        ? Future.succeededFuture(List.<Candidate>of())
+                        : candidates(indexed))
                 .compose(candidates -> Future.future(done -> evict(candidates.iterator(), helps, bytes, 0, done)));
     }
 
     /** Uses one promise, because a chain of thousands of futures would complete recursively. */
-    private void evict(Iterator<Candidate> uploads, Predicate<Listed> helps, long wanted, long freed, Promise<Long> done) {
+    private void evict(Iterator<Candidate> uploads, Predicate<Listed> helps, long wanted, long freed,
+            Promise<Long> done) {
         if (freed >= wanted || !uploads.hasNext()) {
             done.complete(freed);
             return;
         }
-        evict(uploads.next(), helps).onSuccess(more -> evict(uploads, helps, wanted, freed + more, done)).onFailure(done::fail);
+        evict(uploads.next(), helps).onSuccess(more -> evict(uploads, helps, wanted, freed + more, done))
+                .onFailure(done::fail);
     }
 
     /** The claims are read before the operator is asked, so a task that it does not know yet has a claim that is unmet or new. */
@@ -113,9 +119,11 @@ public final class UploadEviction implements FileKind {
                         var own = claimed.getOrDefault(upload.name(), List.of());
                         if (own.isEmpty()
                                 ? !touchedWithin(entry, UNRECORDED_CLAIM)
-                                : Claims.areMet(own, upload.startsMillisAgo().stream().map(now::minusMillis).toList())) {
+                                : Claims.areMet(own,
+                                        upload.startsMillisAgo().stream().map(now::minusMillis).toList())) {
                             accept.accept(
-                                    new Candidate(upload.name(), entry.stored().entry().updated(), upload.ended(), own));
+                                    new Candidate(upload.name(), entry.stored().entry().updated(), upload.ended(),
+                                            own));
                         }
                     })
                             .sorted(Comparator

@@ -49,7 +49,9 @@ public final class Uploads {
     /** As {@link #find}, and the upload then stays for the task that the holder is about to create. Also fails with Unavailable. */
     public Future<StoredArchive> claim(String name, String holder) {
         // A gateway of release 0.5.0 goes by the time of the entry that is counted.
-        return claims.add(name, holder, true).compose(_ -> find(name)).compose(found -> artifacts.count(name, 0).map(found));
+        return claims.add(name, holder, true)
+                .compose(_ -> find(name))
+                .compose(found -> artifacts.count(name, 0).map(found));
     }
 
     /** Keeps the uploads of a task that runs again, and completes with those that are gone. Fails with Unavailable. */
@@ -68,10 +70,11 @@ public final class Uploads {
     /** Stores a part. A command whose part is refused creates no task, so its other uploads need not wait for one. */
     public Future<Void> put(String name, int number, byte[] content, @Nullable String holder) {
         return artifacts.put(run(name), number, content)
-                .recover(cause -> holder != null && Stream.of(MemoryCodes.FULL, MemoryCodes.DISK_FULL, ErrorCode.TOO_LARGE)
-                        .anyMatch(code -> ArtifactEntries.has(cause, code))
-                                ? claims.release(holder).transform(_ -> Future.failedFuture(cause))
-                                : Future.failedFuture(cause));
+                .recover(cause -> holder != null
+                        && Stream.of(MemoryCodes.FULL, MemoryCodes.DISK_FULL, ErrorCode.TOO_LARGE)
+                                .anyMatch(code -> ArtifactEntries.has(cause, code))
+                                        ? claims.release(holder).transform(_ -> Future.failedFuture(cause))
+                                        : Future.failedFuture(cause));
     }
 
     /**
@@ -82,12 +85,14 @@ public final class Uploads {
     public Future<Void> complete(String name, int parts, long bytes, String holder, boolean verify) {
         var run = run(name);
         return claims.add(name, holder, true)
-                .compose(_ -> verify ? digest(run, 0, parts, bytes, Sha256.digest(bytes)) : Future.succeededFuture(name))
+                .compose(
+                        _ -> verify ? digest(run, 0, parts, bytes, Sha256.digest(bytes)) : Future.succeededFuture(name))
                 .compose(found -> name.equals(found)
                         ? artifacts.complete(run, parts, bytes)
                         : artifacts.discard(run)
                                 .compose(_ -> Future.failedFuture(new SwarmException(ErrorCode.INVALID,
-                                        "upload: the parts have the digest " + found + "; upload them under that name"))));
+                                        "upload: the parts have the digest " + found
+                                                + "; upload them under that name"))));
     }
 
     /** Holds one part at a time. */

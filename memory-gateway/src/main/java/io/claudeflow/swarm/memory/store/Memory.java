@@ -321,7 +321,9 @@ public final class Memory {
             if (!next.isEmpty()) {
                 found.add(next);
             }
-            return next.isEmpty() || found.size() == NAMESPACES ? Future.succeededFuture(found) : namespaces(next, found);
+            return next.isEmpty() || found.size() == NAMESPACES
+                    ? Future.succeededFuture(found)
+                    : namespaces(next, found);
         });
     }
 

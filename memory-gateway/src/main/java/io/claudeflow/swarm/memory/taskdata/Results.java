@@ -80,7 +80,11 @@ public final class Results implements DataKind {
         checkKey(id, wanted.value());
         var owner = new EntryId(OWNERS, id + "/" + taskUid);
         return room.write(wanted.value().size(),
-                () -> entries.update(owner, before -> before != null && before.expires() == null ? before : OWNERSHIP.on(null, TaskEntries.ACCOUNT, now))
+                () -> entries
+                        .update(owner,
+                                before -> before != null && before.expires() == null
+                                        ? before
+                                        : OWNERSHIP.on(null, TaskEntries.ACCOUNT, now))
                         .compose(_ -> entries.update(id,
                                 before -> before == null ? wanted : rewritten(caller, id, before, wanted))));
     }
@@ -94,10 +98,15 @@ public final class Results implements DataKind {
                 return Future.succeededFuture(value);
             }
             return entries.read(owner)
-                    .compose(known -> known.isPresent() && known.get().expires() == null && value.get().expires() == null
-                            ? Future.succeededFuture()
-                            : entries.update(owner, _ -> lasting(OWNERSHIP.on(null, TaskEntries.ACCOUNT, entries.now())))
-                                    .compose(_ -> entries.update(id, before -> lasting(before == null ? value.get() : before))))
+                    .compose(
+                            known -> known.isPresent() && known.get().expires() == null && value.get().expires() == null
+                                    ? Future.succeededFuture()
+                                    : entries
+                                            .update(owner,
+                                                    _ -> lasting(
+                                                            OWNERSHIP.on(null, TaskEntries.ACCOUNT, entries.now())))
+                                            .compose(_ -> entries.update(id,
+                                                    before -> lasting(before == null ? value.get() : before))))
                     .map(value);
         });
     }
@@ -109,10 +118,12 @@ public final class Results implements DataKind {
     /** The archived conversations of a task. */
     public Future<List<EntryId>> conversations(String taskUid) {
         var ids = new ArrayList<EntryId>();
-        return entries.scan(new TaskEntries.Range(TaskData.CONVERSATIONS, taskUid + "/", TaskEntries.ACCOUNT), "", page -> {
-            page.forEach(listed -> ids.add(listed.id()));
-            return Future.succeededFuture(true);
-        }).map(ids);
+        return entries
+                .scan(new TaskEntries.Range(TaskData.CONVERSATIONS, taskUid + "/", TaskEntries.ACCOUNT), "", page -> {
+                    page.forEach(listed -> ids.add(listed.id()));
+                    return Future.succeededFuture(true);
+                })
+                .map(ids);
     }
 
     /** The values of {@link #keepWithTask}, which need a sweep even while the memory has room. */
@@ -209,7 +220,8 @@ public final class Results implements DataKind {
             var others = new ArrayList<Listed>();
             return entries.scan(new TaskEntries.Range(OWNERS, id + "/", TaskEntries.ACCOUNT), "", owners -> {
                 owners.stream().filter(owner -> !deleted.contains(owner)).forEach(others::add);
-                return Future.succeededFuture(others.isEmpty() || lasts(value) && others.stream().noneMatch(Results::lasts));
+                return Future
+                        .succeededFuture(others.isEmpty() || lasts(value) && others.stream().noneMatch(Results::lasts));
             }).compose(_ -> {
                 if (others.isEmpty()) {
                     return entries.delete(List.of(value));

@@ -50,7 +50,8 @@ public final class Sweep implements Room.Reclaimer {
         if (round.isComplete()) {
             // A bucket that refuses deletions must not keep the other kinds from being swept.
             round = Future.join(artifacts.dropAbandoned().compose(_ -> resume(artifacts, UNLIMITED)),
-                    resume(results.keptWithTasks(), UNLIMITED), resume(logs, UNLIMITED).compose(_ -> store.exactUsage()).compose(this::relieve));
+                    resume(results.keptWithTasks(), UNLIMITED),
+                    resume(logs, UNLIMITED).compose(_ -> store.exactUsage()).compose(this::relieve));
         }
         return round;
     }
@@ -68,7 +69,8 @@ public final class Sweep implements Room.Reclaimer {
     @Override
     public Future<MemoryReply.Usage> reclaim(MemoryReply.Usage usage, long bytes) {
         return free(usage, bytes, List.of(_ -> artifacts.dropAbandoned(), wanted -> dropDeleted(artifacts, wanted),
-                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), this::evictUploads, texts::evict,
+                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), this::evictUploads,
+                texts::evict,
                 logs::evict));
     }
 

@@ -83,12 +83,13 @@ public final class TaskEntries {
 
     /** Gives an entry another expiry, unless it has changed since it was listed. Completes with whether it has done so. */
     Future<Boolean> expire(EntryId id, long version, @Nullable Instant expires) {
-        return store.read(id).compose(found -> live(found)
-                .map(entry -> store
-                        .write(id, new Entry(entry.value(), entry.labels(), entry.owner(), entry.created(),
-                                entry.updated(), expires), version)
-                        .map(Optional::isPresent))
-                .orElseGet(() -> Future.succeededFuture(false)));
+        return store.read(id)
+                .compose(found -> live(found)
+                        .map(entry -> store
+                                .write(id, new Entry(entry.value(), entry.labels(), entry.owner(), entry.created(),
+                                        entry.updated(), expires), version)
+                                .map(Optional::isPresent))
+                        .orElseGet(() -> Future.succeededFuture(false)));
     }
 
     /** The entry without its value. */

@@ -60,8 +60,10 @@ class FolderRoomTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 50000, 0, stored", "1000, 50000, 1, MemoryFull", "0, 1000, 1, stored", "0, 64, 1, DiskFull", "1000, 10, 0, DiskFull"})
-    void oldFilesAreAskedToGiveWayUnlessSomethingElseHasFilledTheDisk(long used, long free, int searches, String outcome) {
+    @CsvSource({"0, 50000, 0, stored", "1000, 50000, 1, MemoryFull", "0, 1000, 1, stored", "0, 64, 1, DiskFull",
+        "1000, 10, 0, DiskFull"})
+    void oldFilesAreAskedToGiveWayUnlessSomethingElseHasFilledTheDisk(long used, long free, int searches,
+            String outcome) {
         var room = new FolderRoom(new CountedFolder(used, free), 1_000L << 20, () -> 0);
         var asked = new ArrayList<Long>();
         room.reclaimWith(bytes -> {
@@ -78,7 +80,8 @@ class FolderRoomTest {
     @Test
     void gatewaysThatShareAFolderOvershootByAtMostAHundredthEach() {
         var folder = new CountedFolder(0, 50_000);
-        var gateways = List.of(new FolderRoom(folder, 1_000L << 20, () -> 0), new FolderRoom(folder, 1_000L << 20, () -> 0));
+        var gateways = List.of(new FolderRoom(folder, 1_000L << 20, () -> 0),
+                new FolderRoom(folder, 1_000L << 20, () -> 0));
 
         for (int part = 0; part < 2_000; part++) {
             var _ = gateways.get(part % 2).put("t/task/1/" + part, PART, true);

@@ -177,10 +177,11 @@ class AutoStartIT {
                 calls
                 own ", agentTemplate: {llm: {endpoint: '$ENDPOINT', model: of-the-manifest}}" | swarm apply -f -
                 swarm get swarmcluster/own -o yaml
-                """).inOrder("own takes over the models of small",
-                "1 corrected item, 1 kept answer, 1 finding, 1 other value", "output: 2.25",
-                "Using the SwarmCluster own",
-                "twelve,13", "3.14159265358979323846264", "Invoices are in euros.", "twelve,14", "calls: 0",
-                "of-the-manifest");
+                """)
+                .inOrder("own takes over the models of small",
+                        "1 corrected item, 1 kept answer, 1 finding, 1 other value", "output: 2.25",
+                        "Using the SwarmCluster own",
+                        "twelve,13", "3.14159265358979323846264", "Invoices are in euros.", "twelve,14", "calls: 0",
+                        "of-the-manifest");
     }
 }

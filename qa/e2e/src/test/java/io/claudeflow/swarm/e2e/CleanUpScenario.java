@@ -38,17 +38,19 @@ final class CleanUpScenario {
 
     void run() {
         provider.model = CleanUpScenario::reply;
-        terminal.ok("""
-                kubectl create namespace clean-up
-                k create secret generic llm-key --from-literal=apiKey=%s
-                k apply -f - <<<"---
-                {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: small},
-                 spec: {topology: mesh, replicas: 1, sandbox: true, hiveMind: {replicas: 1, databaseSize: 32Mi}, artifacts: {size: 32Mi},
-                  memory: {replication: 1, size: 64Mi}, neural: {enabled: false}, agentTemplate: {llm: %s}}}"
-                mkdir in shop; cp '%s'/examples/shop/*.py shop
-                for n in $(seq 30); do echo "Invoice $n" >in/$n.txt; done
-                for condition in Ready LlmReady MemoryReady; do k wait --for=condition=$condition swarmcluster/small --timeout=5m; done
-                """.formatted(ScriptedProvider.KEY, provider.llm(), LocalSwarm.REPOSITORY));
+        terminal.ok(
+                """
+                        kubectl create namespace clean-up
+                        k create secret generic llm-key --from-literal=apiKey=%s
+                        k apply -f - <<<"---
+                        {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: small},
+                         spec: {topology: mesh, replicas: 1, sandbox: true, hiveMind: {replicas: 1, databaseSize: 32Mi}, artifacts: {size: 32Mi},
+                          memory: {replication: 1, size: 64Mi}, neural: {enabled: false}, agentTemplate: {llm: %s}}}"
+                        mkdir in shop; cp '%s'/examples/shop/*.py shop
+                        for n in $(seq 30); do echo "Invoice $n" >in/$n.txt; done
+                        for condition in Ready LlmReady MemoryReady; do k wait --for=condition=$condition swarmcluster/small --timeout=5m; done
+                        """
+                        .formatted(ScriptedProvider.KEY, provider.llm(), LocalSwarm.REPOSITORY));
         try {
             jobsOutliveTheirInputs();
         } finally {
@@ -58,18 +60,21 @@ final class CleanUpScenario {
 
     private void jobsOutliveTheirInputs() {
         var shop = terminal.in("shop");
-        var marked = terminal.value("job s extract in/3.txt --prompt Marked. --fields 'number:integer, note' -o marked.jsonl");
+        var marked = terminal
+                .value("job s extract in/3.txt --prompt Marked. --fields 'number:integer, note' -o marked.jsonl");
         var table = terminal.value("job " + EXTRACT + " -o first.jsonl");
         var patch = shop.value("job s fix 'python3 -m unittest' --candidates 1");
         var kept = shop.value("echo kept >note; job s fix true");
         terminal.ok("s task keep " + kept);
-        assertEquals("2592000", terminal.value("k get swarmtask -o jsonpath={..ttlSecondsAfterFinished} " + patch + " " + kept));
+        assertEquals("2592000",
+                terminal.value("k get swarmtask -o jsonpath={..ttlSecondsAfterFinished} " + patch + " " + kept));
 
         shop.ok("for run in 1 2 3 4 5; do head -c 12000000 /dev/urandom >large; s fix true; done; rm large");
 
         int calls = provider.served.size();
         terminal.exitsWith(2, "s task retry " + table + " --item in/2.txt").says(GONE, "swarm extract");
-        terminal.exitsWith(2, "s task continue " + patch + " More.").says(GONE, "swarm task diff --namespace clean-up " + patch);
+        terminal.exitsWith(2, "s task continue " + patch + " More.")
+                .says(GONE, "swarm task diff --namespace clean-up " + patch);
         terminal.exitsWith(2, "s task submit --from " + patch).says(GONE, "swarm fix");
         assertEquals(calls, provider.served.size());
         shop.ok("s task diff --apply " + patch + "; python3 -m unittest");
@@ -77,11 +82,15 @@ final class CleanUpScenario {
 
         terminal.ok(EXTRACT + " --prompt Again. -o second.jsonl");
         Awaitility.await("the ledger has dropped the first table")
-                .untilAsserted(() -> terminal.run("""
-                        curl -s -H "Authorization: Bearer $(s token)" "$(s endpoint hivemind)/v1/tasks/$(k get swarmtask %s -o jsonpath={.metadata.uid})/conversations"
-                        """.formatted(table)).says("there is no task"));
+                .untilAsserted(() -> terminal
+                        .run("""
+                                curl -s -H "Authorization: Bearer $(s token)" "$(s endpoint hivemind)/v1/tasks/$(k get swarmtask %s -o jsonpath={.metadata.uid})/conversations"
+                                """
+                                .formatted(table))
+                        .says("there is no task"));
         terminal.ok("s task items " + table + " -o later.jsonl; cmp first.jsonl later.jsonl").doesNotSay("warning");
-        terminal.ok("s task items " + marked + " -o later.jsonl; cmp marked.jsonl later.jsonl; grep -q sources later.jsonl");
+        terminal.ok("s task items " + marked
+                + " -o later.jsonl; cmp marked.jsonl later.jsonl; grep -q sources later.jsonl");
         terminal.ok("s task correct " + table + " --item in/2.txt number=4711");
 
         terminal.ok("k patch swarmtask " + table + " --type merge -p '{\"spec\": {\"ttlSecondsAfterFinished\": 0}}'");

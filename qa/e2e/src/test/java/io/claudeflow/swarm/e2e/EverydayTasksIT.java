@@ -108,17 +108,18 @@ class EverydayTasksIT {
 
     @Test
     void aCancelledTaskGoesOnWithItsUnfinishedSteps() {
-        var said = typed("""
-                kubectl apply -f - >/dev/null <<'END'
-                ---
-                {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: stopped}, spec: {subtasks: [
-                  {name: a, task: 'echo a$SWARM_PARAM_GO'},
-                  {name: b, dependsOn: [a], items: [x], task: '[ "$SWARM_PARAM_GO" ] || sleep 99; echo $SWARM_RESULT_A $ITEM$SWARM_PARAM_GO'}]}}
-                END
-                kubectl wait --for=jsonpath='{.status.subtasks[0].phase}'=Completed swarmtask/stopped --timeout=2m >/dev/null
-                swarm task cancel stopped >/dev/null
-                swarm task retry stopped --param go=2 --wait
-                """);
+        var said = typed(
+                """
+                        kubectl apply -f - >/dev/null <<'END'
+                        ---
+                        {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: stopped}, spec: {subtasks: [
+                          {name: a, task: 'echo a$SWARM_PARAM_GO'},
+                          {name: b, dependsOn: [a], items: [x], task: '[ "$SWARM_PARAM_GO" ] || sleep 99; echo $SWARM_RESULT_A $ITEM$SWARM_PARAM_GO'}]}}
+                        END
+                        kubectl wait --for=jsonpath='{.status.subtasks[0].phase}'=Completed swarmtask/stopped --timeout=2m >/dev/null
+                        swarm task cancel stopped >/dev/null
+                        swarm task retry stopped --param go=2 --wait
+                        """);
         assertTrue(said.contains("a x2"), said);
     }
 

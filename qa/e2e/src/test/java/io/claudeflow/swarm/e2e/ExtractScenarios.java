@@ -133,7 +133,8 @@ abstract class ExtractScenarios {
         assertEquals("BudgetSpent", terminal.value("jq -r .reason r.json"));
         terminal.ok("grep in/6.txt t.csv").says("it has not run");
 
-        terminal.ok("swarm task retry $(jq -r .task r.json) --tokens 900000 --output t.csv").says("is complete", "Calls: 6.");
+        terminal.ok("swarm task retry $(jq -r .task r.json) --tokens 900000 --output t.csv")
+                .says("is complete", "Calls: 6.");
         terminal.ok("swarm task correct $(jq -r .task r.json) --item in/6.txt amount=60");
         terminal.ok("swarm task retry $(jq -r .task r.json) --item in/5.txt --output t.csv");
         assertEquals("amount 1 2 3 4 5 60 1", terminal.value("cut -d, -f3 t.csv | xargs"));
@@ -144,32 +145,35 @@ abstract class ExtractScenarios {
     @Test
     void aFaultOfTheProviderStopsATableOfSeveralParts() {
         terminal.ok("{ echo text; for n in $(seq 20); do invoice $n; done; } >t.csv");
-        Map.of("FAIL 401 Incorrect API key", "KeyRefused", "FAIL 404 There is no such model", "SameFailure").forEach((fault, reason) -> {
-            provider.model = _ -> fault;
-            terminal.exitsWith(1, "extract t.csv --items-per-task 5 --report r.json >out.csv");
-            assertEquals(reason + " 20", terminal.value("jq -r '.reason, (.rows | length)' r.json | xargs"));
-            terminal.ok("tail -n 1 out.csv").says("it has not run");
-        });
+        Map.of("FAIL 401 Incorrect API key", "KeyRefused", "FAIL 404 There is no such model", "SameFailure")
+                .forEach((fault, reason) -> {
+                    provider.model = _ -> fault;
+                    terminal.exitsWith(1, "extract t.csv --items-per-task 5 --report r.json >out.csv");
+                    assertEquals(reason + " 20", terminal.value("jq -r '.reason, (.rows | length)' r.json | xargs"));
+                    terminal.ok("tail -n 1 out.csv").says("it has not run");
+                });
     }
 
     /** A command whose time is over leaves its table as a killed one does: some parts run, and the others have no task. */
     @Tag("thorough")
     @Test
     void anAbandonedTableGoesOnWithTheSameCommandOrWithWaitUnlessItIsCancelled() {
-        terminal.ok("""
-                for table in same waited cancelled; do
-                  { echo text,table; for n in $(seq 6); do echo "$(invoice $n),$table"; done; } >$table.csv
-                  swarm extract $table.csv --fields amount:number --prompt "$PWD" --items-per-task 2 --wait-timeout 1ms 2>$table.log || true
-                  sed -n 's/^task: //p' $table.log >$table.task
-                done
-                swarm task cancel $(<cancelled.task)
-                """);
+        terminal.ok(
+                """
+                        for table in same waited cancelled; do
+                          { echo text,table; for n in $(seq 6); do echo "$(invoice $n),$table"; done; } >$table.csv
+                          swarm extract $table.csv --fields amount:number --prompt "$PWD" --items-per-task 2 --wait-timeout 1ms 2>$table.log || true
+                          sed -n 's/^task: //p' $table.log >$table.task
+                        done
+                        swarm task cancel $(<cancelled.task)
+                        """);
 
         terminal.ok("swarm extract same.csv --fields amount:number --prompt \"$PWD\" --items-per-task 2 -o same.jsonl")
                 .says("goes on from an earlier command", "The table with 6 rows", "Calls: 6.");
         terminal.ok("task=$(<waited.task); out=$PWD/waited.jsonl; cd /; swarm task wait $task --output $out")
                 .says("The table with 6 rows", "Calls: 6.");
-        terminal.exitsWith(1, "swarm task wait $(<cancelled.task)").says("it has not run, because the job was cancelled");
+        terminal.exitsWith(1, "swarm task wait $(<cancelled.task)")
+                .says("it has not run, because the job was cancelled");
         terminal.ok("swarm task retry $(<cancelled.task) --output cancelled.jsonl").says("is complete");
         assertEquals("63", terminal.value("jq -s 'map(.amount) | add' same.jsonl waited.jsonl cancelled.jsonl"));
     }

@@ -19,7 +19,8 @@ class InterruptedJobsIT {
 
     @Test
     void anInterruptedJobStopsSpendingAndGoesOnWithoutPayingAgain() {
-        var scenarios = List.of("fix", "extract", "parts", "moments", "judges", "others", "programs", "killed", "stops");
+        var scenarios = List.of("fix", "extract", "parts", "moments", "judges", "others", "programs", "killed",
+                "stops");
         var words = new ArrayList<>(List.of("python3", SCRIPT.toString()));
         words.addAll(scenarios);
         words.add("--");

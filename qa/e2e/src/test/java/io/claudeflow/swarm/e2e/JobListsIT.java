@@ -25,7 +25,10 @@ class JobListsIT {
         try (var provider = new ScriptedProvider(); var swarm = new LlmSwarm(local, NAMESPACE)) {
             swarm.apply(
                     "topology: mesh\nreplicas: 1\nhiveMind: {replicas: 1}\nmemory: {replication: 1, persistence: true}\nneural: {enabled: false}\nagentTemplate: {llm: "
-                            + provider.llm().replaceFirst("}$", ", prices: {scripted: {input: 30, output: 150, currency: USD}}}") + "}")
+                            + provider.llm()
+                                    .replaceFirst("}$",
+                                            ", prices: {scripted: {input: 30, output: 150, currency: USD}}}")
+                            + "}")
                     .ready();
             provider.model = JobListsIT::reply;
             var terminal = new Terminal(local::bash).with("cd " + folder + "; job() { swarm \"$@\" -n " + NAMESPACE

@@ -58,18 +58,21 @@ abstract class JobScenarios {
                     echo $! >pid
                     """);
             await().atMost(Duration.ofMinutes(2)).until(() -> calls.get() > 0);
-            project.ok("""
-                    kill "$(cat pid)"
-                    until grep -q 'swarm task cancel' log; do sleep 0.1; done
-                    k wait "swarmtask/$(sed -n 's/^task: //p' log)" --for='jsonpath={.status.observedGeneration}=2' --timeout=1m
-                    cat log
-                    """).says("is suspended");
+            project.ok(
+                    """
+                            kill "$(cat pid)"
+                            until grep -q 'swarm task cancel' log; do sleep 0.1; done
+                            k wait "swarmtask/$(sed -n 's/^task: //p' log)" --for='jsonpath={.status.observedGeneration}=2' --timeout=1m
+                            cat log
+                            """)
+                    .says("is suspended");
         } finally {
             answer.complete("SAY {\"interrupted\": true}");
         }
 
         // The command swarm of this fixture adds the namespace itself.
-        project.stdout("eval \"swarm $(grep -o 'task wait .*' log | sed 's/ --namespace clients//')\"; cat table.csv").says("interrupted,true");
+        project.stdout("eval \"swarm $(grep -o 'task wait .*' log | sed 's/ --namespace clients//')\"; cat table.csv")
+                .says("interrupted,true");
         assertEquals(1, calls.get());
     }
 

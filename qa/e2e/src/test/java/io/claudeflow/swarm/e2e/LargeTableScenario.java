@@ -23,16 +23,19 @@ final class LargeTableScenario {
     }
 
     void run() {
-        provider.model = turn -> "SAY {\"number\": " + INVOICE.matcher(turn.prompt()).results().findFirst().orElseThrow().group(1) + "}";
-        terminal.ok("""
-                kubectl create namespace large-table
-                k create secret generic llm-key --from-literal=apiKey=%s
-                k apply -f - <<<"---
-                {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: small},
-                 spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 1}, artifacts: {size: 48Mi},
-                  memory: {replication: 1, size: 64Mi}, neural: {enabled: false}, agentTemplate: {llm: %s}}}"
-                for condition in Ready LlmReady MemoryReady; do k wait --for=condition=$condition swarmcluster/small --timeout=5m; done
-                """.formatted(ScriptedProvider.KEY, provider.llm()));
+        provider.model = turn -> "SAY {\"number\": "
+                + INVOICE.matcher(turn.prompt()).results().findFirst().orElseThrow().group(1) + "}";
+        terminal.ok(
+                """
+                        kubectl create namespace large-table
+                        k create secret generic llm-key --from-literal=apiKey=%s
+                        k apply -f - <<<"---
+                        {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: small},
+                         spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 1}, artifacts: {size: 48Mi},
+                          memory: {replication: 1, size: 64Mi}, neural: {enabled: false}, agentTemplate: {llm: %s}}}"
+                        for condition in Ready LlmReady MemoryReady; do k wait --for=condition=$condition swarmcluster/small --timeout=5m; done
+                        """
+                        .formatted(ScriptedProvider.KEY, provider.llm()));
         try {
             theDocumentsOfEndedPartsGiveWay();
             aLackOfRoomStopsTheTable();
@@ -43,12 +46,14 @@ final class LargeTableScenario {
 
     /** The large files are damaged, which costs no time. One of them can never fit. */
     private void theDocumentsOfEndedPartsGiveWay() {
-        terminal.exitsWith(1, """
-                mkdir in
-                for n in $(seq 10 35); do echo "Invoice $n" >in/$n.txt; { echo %PDF-1.7; head -c 3300000 /dev/urandom; } >in/$n.pdf; done
-                head -c 60000000 /dev/urandom >in/20-huge.pdf; cp in/10.txt in/copy-of-10.txt
-                extract in -o t.jsonl
-                """).says("The table with 54 rows", "27 of 54 items have no answer");
+        terminal.exitsWith(1,
+                """
+                        mkdir in
+                        for n in $(seq 10 35); do echo "Invoice $n" >in/$n.txt; { echo %PDF-1.7; head -c 3300000 /dev/urandom; } >in/$n.pdf; done
+                        head -c 60000000 /dev/urandom >in/20-huge.pdf; cp in/10.txt in/copy-of-10.txt
+                        extract in -o t.jsonl
+                        """)
+                .says("The table with 54 rows", "27 of 54 items have no answer");
         assertEquals("595", terminal.value("jq -s 'map(.number) | add' t.jsonl"));
         assertEquals("26", terminal.value("grep -c 'is damaged' t.jsonl"));
         assertEquals(26, provider.served.size(), "the duplicate in the last part is not paid for");
@@ -56,14 +61,16 @@ final class LargeTableScenario {
 
     /** The inputs of tasks that are no jobs do not give way. */
     private void aLackOfRoomStopsTheTable() {
-        terminal.exitsWith(1, """
-                for n in $(seq 20); do
-                  head -c 5000000 /dev/urandom >filler
-                  swarm task submit -n large-table --label filler=yes --no-borrow --input filler -- true || break
-                done
-                mkdir more; echo 'Invoice 1' >more/a.txt; head -c 7000000 /dev/urandom >more/b.pdf; echo 'Invoice 2' >more/c.txt
-                extract more --items-per-task 1 -o more.jsonl
-                """).says("the swarm has no room");
+        terminal.exitsWith(1,
+                """
+                        for n in $(seq 20); do
+                          head -c 5000000 /dev/urandom >filler
+                          swarm task submit -n large-table --label filler=yes --no-borrow --input filler -- true || break
+                        done
+                        mkdir more; echo 'Invoice 1' >more/a.txt; head -c 7000000 /dev/urandom >more/b.pdf; echo 'Invoice 2' >more/c.txt
+                        extract more --items-per-task 1 -o more.jsonl
+                        """)
+                .says("the swarm has no room");
         assertEquals("NoRoom 1 null null", terminal.value("jq -r '.reason, .rows[].cells.number' r.json | xargs"));
     }
 }

@@ -57,7 +57,8 @@ record MemoryCopy(MemoryClient from, MemoryClient to, Terminal terminal) {
                                     "compression", "encryption")
                             .put("ttl", secondsLeft(entry)));
         }
-        if (Json.bytes(puts).length > MemoryVariables.MAX_VALUE_BYTES - BATCH_OVERHEAD || !writeAtOnce(namespace, puts)) {
+        if (Json.bytes(puts).length > MemoryVariables.MAX_VALUE_BYTES - BATCH_OVERHEAD
+                || !writeAtOnce(namespace, puts)) {
             for (var entry : entries) {
                 copy(namespace, entry);
             }
@@ -100,14 +101,15 @@ record MemoryCopy(MemoryClient from, MemoryClient to, Terminal terminal) {
         var headers = new HashMap<>(Map.of("Content-Type", entry.path("contentType").asText(), "Swarm-Ttl",
                 secondsLeft(entry), "Swarm-Priority", entry.path("priority").asText("50"), "Swarm-Encryption",
                 entry.path("encryption").asText("false")));
-        Map.of("type", "Swarm-Type", "tags", "Swarm-Tags", "sharedWith", "Swarm-Shared-With").forEach((field, header) -> {
-            var value = entry.path(field);
-            if (!value.isMissingNode()) {
-                headers.put(header, "UTF-8''" + PercentEncoding.of(value.isArray()
-                        ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
-                        : value.asText()));
-            }
-        });
+        Map.of("type", "Swarm-Type", "tags", "Swarm-Tags", "sharedWith", "Swarm-Shared-With")
+                .forEach((field, header) -> {
+                    var value = entry.path(field);
+                    if (!value.isMissingNode()) {
+                        headers.put(header, "UTF-8''" + PercentEncoding.of(value.isArray()
+                                ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+                                : value.asText()));
+                    }
+                });
         // The copy belongs to the user, so the agent that takes the place of its author needs the right to write it.
         if (entry.path("owner").asText().startsWith("agent/")) {
             headers.putIfAbsent("Swarm-Shared-With", "*");
@@ -125,7 +127,8 @@ record MemoryCopy(MemoryClient from, MemoryClient to, Terminal terminal) {
                         from.get(FINDINGS + "/" + missing.key())) instanceof ObjectNode stored) {
                     var added = target.add(stored.retain("text", "failure", "script", "task").removeNulls());
                     if (status.equals("confirmed")) {
-                        var _ = target.review(added.path("id").asText(), "confirm", "It was confirmed in the earlier swarm.");
+                        var _ = target.review(added.path("id").asText(), "confirm",
+                                "It was confirmed in the earlier swarm.");
                     }
                     count++;
                 }
@@ -158,7 +161,8 @@ record MemoryCopy(MemoryClient from, MemoryClient to, Terminal terminal) {
     /** Zero means for ever. */
     private static String secondsLeft(JsonNode entry) {
         return Long.toString(entry.has("expires")
-                ? Math.max(1, Duration.between(Instant.now(), Instant.parse(entry.path("expires").asText())).toSeconds())
+                ? Math.max(1,
+                        Duration.between(Instant.now(), Instant.parse(entry.path("expires").asText())).toSeconds())
                 : 0);
     }
 }

@@ -55,7 +55,9 @@ public final class ImageTable {
      */
     public static Map<String, Image> of(LocalAgent agent, SearchPath programs, Path unpacked, List<String> arguments) {
         var jvm = jvmArguments();
-        arguments.stream().filter(argument -> argument.startsWith(AOT) || argument.startsWith(TEMPORARY_FOLDER)).forEach(jvm::add);
+        arguments.stream()
+                .filter(argument -> argument.startsWith(AOT) || argument.startsWith(TEMPORARY_FOLDER))
+                .forEach(jvm::add);
         var agents = new ArrayList<>(jvm);
         agents.addAll(agent.jvmArguments());
         var images = new HashMap<String, Image>(Map.of(

@@ -40,7 +40,8 @@ final class DocumentItems extends TableItems {
                 group.stream().skip(1).forEach(name -> named.add(name + " (as " + group.getFirst() + ")"));
                 // The annotation of one task may be too small for them all. The items of later tasks then get the kept answer.
                 Duplicates.fitting(group)
-                        .forEach(some -> items.add(new Item(some.getFirst(), some.subList(1, some.size()), group.getFirst())));
+                        .forEach(some -> items
+                                .add(new Item(some.getFirst(), some.subList(1, some.size()), group.getFirst())));
             }
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.INVALID, "a document cannot be read: " + e.getMessage(), e);
@@ -61,10 +62,12 @@ final class DocumentItems extends TableItems {
     @Override
     Size size(int item) {
         var one = items.get(item);
-        return new Size(1 + one.duplicates.size(), content(item).size(), one.name.getBytes(StandardCharsets.UTF_8).length,
+        return new Size(1 + one.duplicates.size(), content(item).size(),
+                one.name.getBytes(StandardCharsets.UTF_8).length,
                 one.duplicates.isEmpty()
                         ? 0
-                        : Duplicates.storedBytes(one.name) + one.duplicates.stream().mapToInt(Duplicates::storedBytes).sum(),
+                        : Duplicates.storedBytes(one.name)
+                                + one.duplicates.stream().mapToInt(Duplicates::storedBytes).sum(),
                 one.original.hashCode());
     }
 
@@ -90,7 +93,9 @@ final class DocumentItems extends TableItems {
     ItemList all(Limits limits) {
         var list = super.all(limits);
         long bytes = documents.files().values().stream().mapToLong(FileVersion::size).sum();
-        return bytes > limits.bytes() / 2 ? list : new ItemList(list.names(), documents.files(), true, list.duplicates());
+        return bytes > limits.bytes() / 2
+                ? list
+                : new ItemList(list.names(), documents.files(), true, list.duplicates());
     }
 
     @Override

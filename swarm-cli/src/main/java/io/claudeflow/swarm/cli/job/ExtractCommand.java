@@ -59,14 +59,18 @@ public final class ExtractCommand implements Callable<Integer> {
             if (count > MAX_ITEMS_WITHOUT_QUESTION && !yes && questions.possible()) {
                 // After Ctrl-C, a sample would pay again for items that the first task is working on.
                 var unfinished = oneTask ? Optional.<String>empty() : TableJob.unfinished(context, runner, input);
-                var running = unfinished.isPresent() ? unfinished : runner.findRunning(ExtractJob.labelSelector(input.question()));
+                var running = unfinished.isPresent()
+                        ? unfinished
+                        : runner.findRunning(ExtractJob.labelSelector(input.question()));
                 terminal.say(running
                         .map(task -> task
                                 + " has these fields, and has not ended. If it has the same items, this command goes on with it.")
                         .orElse("A sample of " + SAMPLE_ITEMS + " items runs first; --yes skips it."));
-                int exitCode = running.isPresent() ? ExitCode.OK : runSample(runner, oneTask
-                        ? input.firstTask(limits)
-                        : input.question().withItems(input.items().sample(SAMPLE_ITEMS, limits)), count);
+                int exitCode = running.isPresent()
+                        ? ExitCode.OK
+                        : runSample(runner, oneTask
+                                ? input.firstTask(limits)
+                                : input.question().withItems(input.items().sample(SAMPLE_ITEMS, limits)), count);
                 if (!questions.confirm("Go on with all " + count + " items?")) {
                     terminal.say(
                             "No file was written. " + running.map(task -> "To stop the task: swarm task cancel " + task)

@@ -196,7 +196,8 @@ public final class ExtractDocuments implements Closeable {
             return;
         }
         var members = archives.getLast().members();
-        if (members.stream().mapToDouble(member -> member.file().size()).sum() > Math.max(MAX_UNPACKED_BYTES, MAX_PACKING * Files.size(file))) {
+        if (members.stream().mapToDouble(member -> member.file().size()).sum() > Math.max(MAX_UNPACKED_BYTES,
+                MAX_PACKING * Files.size(file))) {
             put(zipName, FileVersion.of(file), file);
             return;
         }
@@ -231,7 +232,8 @@ public final class ExtractDocuments implements Closeable {
             }
             var digest = Sha256.digest();
             digest.update(fingerprint);
-            fingerprint = digest.digest((unique + "\n" + file.size() + "\n" + Files.getLastModifiedTime(origin)).getBytes(StandardCharsets.UTF_8));
+            fingerprint = digest.digest((unique + "\n" + file.size() + "\n" + Files.getLastModifiedTime(origin))
+                    .getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -93,9 +93,13 @@ public final class ExtractInput implements Closeable {
         var quantity = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(?:([kKMGT])(i?))?").matcher(size);
         if (quantity.matches()) {
             int power = quantity.group(2) == null ? 0 : 1 + "KMGT".indexOf(quantity.group(2).toUpperCase(Locale.ROOT));
-            Usage.require(bytes <= Double.parseDouble(quantity.group(1)) * Math.pow("i".equals(quantity.group(3)) ? 1024 : 1000, power) / 2,
-                    "the documents have " + Progress.size(bytes) + ". This swarm is of an earlier release, which would keep them all in its memory of "
-                            + size + ", and they may take only half of that. Upgrade the swarm, or set spec.artifacts.path of the SwarmCluster to a folder in S3");
+            Usage.require(
+                    bytes <= Double.parseDouble(quantity.group(1))
+                            * Math.pow("i".equals(quantity.group(3)) ? 1024 : 1000, power) / 2,
+                    "the documents have " + Progress.size(bytes)
+                            + ". This swarm is of an earlier release, which would keep them all in its memory of "
+                            + size
+                            + ", and they may take only half of that. Upgrade the swarm, or set spec.artifacts.path of the SwarmCluster to a folder in S3");
         }
     }
 

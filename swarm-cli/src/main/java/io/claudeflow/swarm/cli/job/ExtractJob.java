@@ -72,8 +72,10 @@ public final class ExtractJob {
      *
      * @param limits may restrict the request before anything is read for it
      */
-    public ExtractInput read(CommandContext context, Consumer<TaskRequest> limits) throws InterruptedException, IOException {
-        require(itemsPerTask > 0 && itemsPerTask <= ItemList.MAX_ITEMS, "--items-per-task needs a number from 1 to " + ItemList.MAX_ITEMS);
+    public ExtractInput read(CommandContext context, Consumer<TaskRequest> limits)
+            throws InterruptedException, IOException {
+        require(itemsPerTask > 0 && itemsPerTask <= ItemList.MAX_ITEMS,
+                "--items-per-task needs a number from 1 to " + ItemList.MAX_ITEMS);
         boolean hasSchema = schemaFile != null || schema != null;
         require(fields != null || hasSchema || prompt != null,
                 "say what to extract, as in: --fields 'payer, amount:number, due:date'");

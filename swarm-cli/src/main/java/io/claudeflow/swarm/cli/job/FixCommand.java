@@ -67,7 +67,8 @@ public final class FixCommand implements Callable<Integer> {
             runner.jobs().hint(task -> options.waitCommand(task, ending, context));
             var ended = runner.run(submission, options.waitTimeout);
             if (ended.status().stoppedAsMissing() && questions
-                    .confirm("The check may fail only because something is hidden or missing. Call the models anyway?")) {
+                    .confirm(
+                            "The check may fail only because something is hidden or missing. Call the models anyway?")) {
                 request.vote.stopIfMissing = false;
                 runner.jobs().forget(Objects.requireNonNull(ended.task().resource()));
                 ended = runner.run(submission, options.waitTimeout);

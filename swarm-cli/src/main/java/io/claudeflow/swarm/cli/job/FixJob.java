@@ -93,7 +93,8 @@ public final class FixJob {
                 "the models would get all files in " + context.directory()
                         + "; change to the folder of a project first");
         boolean readsInput = Boolean.TRUE.equals(stdin);
-        var request = TaskRequest.ofJob(JobLabel.FIX, Objects.requireNonNullElse(prompt, readsInput ? "-" : DEFAULT_PROMPT),
+        var request = TaskRequest.ofJob(JobLabel.FIX,
+                Objects.requireNonNullElse(prompt, readsInput ? "-" : DEFAULT_PROMPT),
                 tokens);
         request.model.maxCost = maxCost;
         request.defaultCost = DEFAULT_COST;

@@ -131,7 +131,8 @@ public final class JobRunner implements AutoCloseable {
             var namespace = where.namespaceOr(api.namespace());
             var task = new Tasks(api, namespace).get(name);
             if (file != null && TablePart.of(task).isPresent()) {
-                return TableJob.follow(context, new JobSwarm(target(), api, new Clusters(api, namespace).of(task), jobs), task, file, timeout);
+                return TableJob.follow(context,
+                        new JobSwarm(target(), api, new Clusters(api, namespace).of(task), jobs), task, file, timeout);
             }
             return await(task, new Clusters(api, namespace).of(task),
                     new TaskOutput(api, context.terminal(), null, file), timeout);
@@ -143,7 +144,8 @@ public final class JobRunner implements AutoCloseable {
         request.model.names = prepared().models();
         var api = KubeApi.open(target());
         try {
-            return new JobSwarm(target(), api, new Clusters(api, where.namespaceOr(api.namespace())).choose(where.cluster()), jobs);
+            return new JobSwarm(target(), api,
+                    new Clusters(api, where.namespaceOr(api.namespace())).choose(where.cluster()), jobs);
         } catch (RuntimeException e) {
             api.close();
             throw e;

@@ -52,7 +52,10 @@ final class PartFault {
         var last = items.subList(Math.max(0, items.size() - LAST_ITEMS), items.size());
         boolean alike = last.size() >= LEAST_ITEMS
                 && last.stream().allMatch(run -> run.path("phase").asText().equals("Failed") && !namesItsDocument(run))
-                && last.stream().map(run -> run.path("message").asText().replaceAll("\\S*[0-9]\\S*", "")).distinct().count() == 1;
+                && last.stream()
+                        .map(run -> run.path("message").asText().replaceAll("\\S*[0-9]\\S*", ""))
+                        .distinct()
+                        .count() == 1;
         return alike
                 ? Optional.of(new PartSummary.Stop(SAME_FAILURE,
                         last.size() + " items in a row have failed alike: " + last.getLast().path("message").asText()))
@@ -61,6 +64,7 @@ final class PartFault {
 
     private static boolean namesItsDocument(JsonNode run) {
         var item = run.path("item").asText();
-        return !item.matches("[0-9]+") && run.path("message").asText().contains(item.substring(item.lastIndexOf('/') + 1));
+        return !item.matches("[0-9]+")
+                && run.path("message").asText().contains(item.substring(item.lastIndexOf('/') + 1));
     }
 }

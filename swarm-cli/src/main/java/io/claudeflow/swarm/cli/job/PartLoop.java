@@ -33,8 +33,10 @@ final class PartLoop implements AutoCloseable {
     /** Twice the calls that a task makes at once, so that the next part is uploaded before agents are idle. */
     private static final int FEW_ITEMS = 512;
     private static final Set<String> NO_ROOM = Set.of("MemoryFull", "DiskFull", Usage.UPLOAD_OVER_LIMIT.name());
-    private static final PartSummary.Stop CANCELLED = new PartSummary.Stop(PartSummary.Stop.CANCELLED, "the job was cancelled");
-    private static final TaskRetry FAILED_ITEMS = new TaskRetry(false, Map.of(), JsonNodeFactory.instance.objectNode(), Map.of(), null, null, List.of());
+    private static final PartSummary.Stop CANCELLED = new PartSummary.Stop(PartSummary.Stop.CANCELLED,
+            "the job was cancelled");
+    private static final TaskRetry FAILED_ITEMS = new TaskRetry(false, Map.of(), JsonNodeFactory.instance.objectNode(),
+            Map.of(), null, null, List.of());
 
     private final JobSwarm swarm;
     private final int count;
@@ -63,7 +65,8 @@ final class PartLoop implements AutoCloseable {
     }
 
     /** @param source null: the inputs are not at hand, so only the tasks that exist are followed */
-    PartLoop(JobSwarm swarm, String table, int count, @Nullable PartSource source, TaskBudget budget, Terminal terminal) {
+    PartLoop(JobSwarm swarm, String table, int count, @Nullable PartSource source, TaskBudget budget,
+            Terminal terminal) {
         this.swarm = swarm;
         this.count = count;
         this.source = source;
@@ -206,7 +209,8 @@ final class PartLoop implements AutoCloseable {
 
     private boolean isDue(int number) {
         return stop == null && number <= count && !refused.containsKey(number)
-                && (retries.containsKey(number) || source != null && !onlyRetries && !followed.contains(number) && watch.get(number) == null);
+                && (retries.containsKey(number)
+                        || source != null && !onlyRetries && !followed.contains(number) && watch.get(number) == null);
     }
 
     /** Creates the part's task or lets it run again, if that is due. */
@@ -227,9 +231,12 @@ final class PartLoop implements AutoCloseable {
             return;
         }
         boolean overlaps = alone && !followed.contains(number) && isDue(number + 1) && !repeats(number + 1);
-        var share = free.share(TableBudget.spent(task), overlaps ? weight(number) / (weight(number) + weight(number + 1)) : 1);
+        var share = free.share(TableBudget.spent(task),
+                overlaps ? weight(number) / (weight(number) + weight(number + 1)) : 1);
         try {
-            var started = task == null ? Objects.requireNonNull(source).create(number, share) : rerun(number, task, share);
+            var started = task == null
+                    ? Objects.requireNonNull(source).create(number, share)
+                    : rerun(number, task, share);
             retries.remove(number);
             watch.expect(started);
             follow(number, started);
@@ -246,7 +253,8 @@ final class PartLoop implements AutoCloseable {
         // An interruption has to find the task from the moment at which it runs again.
         swarm.jobs().follow(swarm.api(), task);
         try {
-            new TaskRetry(retry.all(), Map.of(), TableBudget.json(share).setAll(retry.budget()), Map.of(), null, null, retry.items())
+            new TaskRetry(retry.all(), Map.of(), TableBudget.json(share).setAll(retry.budget()), Map.of(), null, null,
+                    retry.items())
                     .send(swarm.api(), task);
         } catch (SwarmException e) {
             if (source == null || retry.all() || !retry.items().isEmpty() || !e.code().equals(ErrorCode.INVALID)) {
@@ -279,7 +287,8 @@ final class PartLoop implements AutoCloseable {
         } else if (!lacksRoom || tasks().isEmpty()) {
             throw failure;
         } else {
-            postpone(number, alone, new PartSummary.Stop("NoRoom", "the swarm has no room for further inputs: " + failure.getMessage()));
+            postpone(number, alone, new PartSummary.Stop("NoRoom",
+                    "the swarm has no room for further inputs: " + failure.getMessage()));
         }
     }
 
@@ -306,7 +315,11 @@ final class PartLoop implements AutoCloseable {
     private void follow(int number, KubeObject task) throws InterruptedException {
         followed.add(number);
         swarm.jobs().follow(swarm.api(), task);
-        tasks().headMap(number).values().stream().filter(earlier -> TaskEnd.of(earlier).isPresent()).forEach(swarm.jobs()::forget);
+        tasks().headMap(number)
+                .values()
+                .stream()
+                .filter(earlier -> TaskEnd.of(earlier).isPresent())
+                .forEach(swarm.jobs()::forget);
     }
 
     /** Returns the part's task when it has ended, or null if it has none. */
@@ -333,8 +346,10 @@ final class PartLoop implements AutoCloseable {
 
     private void pause(KubeObject task) throws InterruptedException {
         if (timeout != null && System.nanoTime() - began > timeout.toNanos()) {
-            throw new SwarmException(TaskWait.NOT_ENDED, "the table has not ended within " + Durations.format(timeout) + " (" + progress.line()
-                    + "). Its running parts go on, and the others start while a command waits: swarm task wait " + swarm.selected(task.name()));
+            throw new SwarmException(TaskWait.NOT_ENDED,
+                    "the table has not ended within " + Durations.format(timeout) + " (" + progress.line()
+                            + "). Its running parts go on, and the others start while a command waits: swarm task wait "
+                            + swarm.selected(task.name()));
         }
         watch.awaitChange();
         progress.sayIfStalled();
@@ -346,10 +361,15 @@ final class PartLoop implements AutoCloseable {
         var tasks = tasks();
         boolean cancelled = !tasks.keySet().containsAll(followed) || tasks.entrySet()
                 .stream()
-                .anyMatch(task -> !retries.containsKey(task.getKey()) && !cancelledBefore.contains(task.getKey()) && TablePart.isCancelled(task.getValue()));
+                .anyMatch(task -> !retries.containsKey(task.getKey()) && !cancelledBefore.contains(task.getKey())
+                        && TablePart.isCancelled(task.getValue()));
         if (cancelled && !CANCELLED.equals(stop)) {
             stop = CANCELLED;
-            tasks.values().stream().filter(task -> TaskEnd.of(task).isEmpty()).findFirst().ifPresent(task -> swarm.tasks().cancel(task.name()));
+            tasks.values()
+                    .stream()
+                    .filter(task -> TaskEnd.of(task).isEmpty())
+                    .findFirst()
+                    .ifPresent(task -> swarm.tasks().cancel(task.name()));
         }
     }
 

@@ -49,13 +49,17 @@ final class PartProgress {
                 current = task.getKey();
                 boolean works = status.phase().equals("Running") && !status.execution().agents().isEmpty()
                         && !status.codes().contains(TaskCodes.WAITING_FOR_SERVICE);
-                reason = works ? "" : "swarmtask/" + task.getValue().name() + ": " + (status.phase().isEmpty() ? "Pending" : status.phase())
-                        + (status.message().isEmpty() ? "" : ": " + status.message());
+                reason = works
+                        ? ""
+                        : "swarmtask/" + task.getValue().name() + ": "
+                                + (status.phase().isEmpty() ? "Pending" : status.phase())
+                                + (status.message().isEmpty() ? "" : ": " + status.message());
             }
         }
         int total = parts.isEmpty() ? count : parts.stream().mapToInt(TableItems.Part::rows).sum();
         int percent = (int) (100 * done / total);
-        line = percent + " %  " + (parts.isEmpty() ? "" : String.format(Locale.ROOT, "%,d of %,d items, ", Math.round(done), total))
+        line = percent + " %  "
+                + (parts.isEmpty() ? "" : String.format(Locale.ROOT, "%,d of %,d items, ", Math.round(done), total))
                 + "part " + (current == 0 ? Math.max(1, tasks.size()) : current) + " of " + count;
         if (!reason.equals(waiting)) {
             waiting = reason;

@@ -15,7 +15,8 @@ import java.util.List;
  *
  * @param table see {@link TablePart#table}
  */
-record PartSource(JobSwarm swarm, ExtractInput input, String table, TableItems.Limits limits, List<TableItems.Part> parts) {
+record PartSource(JobSwarm swarm, ExtractInput input, String table, TableItems.Limits limits,
+        List<TableItems.Part> parts) {
     PartSource(JobSwarm swarm, ExtractInput input, TableRecord record) {
         this(swarm, input, record.table(), record.limits(), input.items().cut(record.limits()));
         var request = input.question().request();

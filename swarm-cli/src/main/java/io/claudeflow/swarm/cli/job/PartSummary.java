@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes the ended tasks of a table as one. Pure. */
 final class PartSummary {
-    private static final Set<String> COUNTS = Set.of("calls", "inputTokens", "cachedTokens", "outputTokens", "reused", "ran");
+    private static final Set<String> COUNTS = Set.of("calls", "inputTokens", "cachedTokens", "outputTokens", "reused",
+            "ran");
 
     private PartSummary() {}
 
@@ -53,10 +54,15 @@ final class PartSummary {
             status.put("phase", "Completed");
             return new KubeObject(whole);
         }
-        var failure = tasks.stream().map(TaskStatus::ofResource).filter(one -> one.phase().equals("Failed")).findFirst();
+        var failure = tasks.stream()
+                .map(TaskStatus::ofResource)
+                .filter(one -> one.phase().equals("Failed"))
+                .findFirst();
         status.put("phase", stop != null && stop.reason.equals(Stop.CANCELLED) ? "Cancelled" : "Failed")
                 .put("message", String.format(Locale.ROOT, "%,d of %,d items have no answer", unfinished, rows)
-                        + (stop != null ? ", because " + stop.message : failure.map(first -> "; in the first such part, " + first.message()).orElse("")))
+                        + (stop != null
+                                ? ", because " + stop.message
+                                : failure.map(first -> "; in the first such part, " + first.message()).orElse("")))
                 .putArray("conditions")
                 .addObject()
                 .put("type", "Failed")
@@ -77,7 +83,8 @@ final class PartSummary {
         var paid = all.stream().filter(one -> one.has("cost") || one.path("calls").asLong() > 0).toList();
         if (!paid.isEmpty() && paid.stream().allMatch(one -> one.path("cost").isNumber())
                 && paid.stream().map(one -> one.at("/costBasis/currency")).distinct().count() == 1) {
-            sum.put("cost", paid.stream().map(one -> one.path("cost").decimalValue()).reduce(BigDecimal.ZERO, BigDecimal::add));
+            sum.put("cost",
+                    paid.stream().map(one -> one.path("cost").decimalValue()).reduce(BigDecimal.ZERO, BigDecimal::add));
             paid.forEach(one -> one.path("costBasis").forEachEntry((field, value) -> {
                 if (!sum.at("/costBasis/" + field).asBoolean()) {
                     sum.withObjectProperty("costBasis").set(field, value);
@@ -86,7 +93,8 @@ final class PartSummary {
         }
         all.stream()
                 .flatMap(one -> one.path("models").valueStream())
-                .collect(Collectors.groupingBy(model -> model.path("model").asText(), LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(model -> model.path("model").asText(), LinkedHashMap::new,
+                        Collectors.toList()))
                 .values()
                 .forEach(same -> sum.withArrayProperty("models").add(sum(same)));
         return sum;
@@ -102,12 +110,15 @@ final class PartSummary {
             own.remove(ResultFlaws.RESULT_CUT);
             own.addAll(view.costWarnings());
             own.forEach(warning -> byKind
-                    .computeIfAbsent(warning.replaceFirst("^each/[^:]*: ", "").replaceAll("[0-9]+", ""), _ -> new ArrayList<>())
+                    .computeIfAbsent(warning.replaceFirst("^each/[^:]*: ", "").replaceAll("[0-9]+", ""),
+                            _ -> new ArrayList<>())
                     .add(task.name() + ": " + warning));
         }
         return byKind.values()
                 .stream()
-                .map(same -> same.getFirst() + (same.size() == 1 ? "" : " (and likewise in " + Phrases.counted(same.size() - 1, "further part") + ")"))
+                .map(same -> same.getFirst() + (same.size() == 1
+                        ? ""
+                        : " (and likewise in " + Phrases.counted(same.size() - 1, "further part") + ")"))
                 .toList();
     }
 }

@@ -27,7 +27,8 @@ final class PartWatch implements AutoCloseable, KubeWatch.Listener {
     /** @param observer gets the tasks by their numbers after each change, also while the command uploads */
     PartWatch(KubeApi api, String namespace, String table, Consumer<Map<Integer, KubeObject>> observer) {
         this.observer = observer;
-        watch = new KubeWatch(api, TaskPaths.all(namespace), Map.of("labelSelector", TablePart.LABEL + "=" + table), "application/json");
+        watch = new KubeWatch(api, TaskPaths.all(namespace), Map.of("labelSelector", TablePart.LABEL + "=" + table),
+                "application/json");
     }
 
     /** Returns when the tasks that exist are known. */
@@ -70,8 +71,11 @@ final class PartWatch implements AutoCloseable, KubeWatch.Listener {
 
     /** Takes a task that the command has just created or changed, so that no earlier state is taken for the present one. */
     synchronized void put(KubeObject task) {
-        TablePart.of(task).ifPresent(part -> tasks.merge(part.number(), withoutItems(task),
-                (known, _) -> known.uid().equals(task.uid()) && isLater(known, task) ? known : withoutItems(task)));
+        TablePart.of(task)
+                .ifPresent(part -> tasks.merge(part.number(), withoutItems(task),
+                        (known, _) -> known.uid().equals(task.uid()) && isLater(known, task)
+                                ? known
+                                : withoutItems(task)));
     }
 
     private static boolean isLater(KubeObject one, KubeObject other) {

@@ -100,7 +100,8 @@ final class RowItems extends TableItems {
             try {
                 out.write(bytes);
             } catch (IOException e) {
-                throw new UncheckedIOException(new IOException("its copy in the temporary folder was not written: " + e.getMessage(), e));
+                throw new UncheckedIOException(
+                        new IOException("its copy in the temporary folder was not written: " + e.getMessage(), e));
             }
             hashes[count] = row.hashCode();
             offsets[count + 1] = offsets[count] + bytes.length;

@@ -42,7 +42,8 @@ record TableBudget(TaskBudget total) {
 
     /** The limits of a task that has spent this much, and gets that fraction of the rest. */
     TaskBudget share(TaskBudget spent, double fraction) {
-        return combine(total, spent, (all, own) -> own.add(all.subtract(own).max(BigDecimal.ZERO).multiply(BigDecimal.valueOf(fraction))));
+        return combine(total, spent,
+                (all, own) -> own.add(all.subtract(own).max(BigDecimal.ZERO).multiply(BigDecimal.valueOf(fraction))));
     }
 
     /** @param task null: it does not exist yet */
@@ -51,7 +52,10 @@ record TableBudget(TaskBudget total) {
         // The sum is missing if a model has no price.
         var cost = usage.path("cost").isNumber()
                 ? usage.path("cost").decimalValue()
-                : usage.path("models").valueStream().map(model -> model.path("cost").decimalValue()).reduce(BigDecimal.ZERO, BigDecimal::add);
+                : usage.path("models")
+                        .valueStream()
+                        .map(model -> model.path("cost").decimalValue())
+                        .reduce(BigDecimal.ZERO, BigDecimal::add);
         return new TaskBudget(usage.path("inputTokens").asLong() + usage.path("outputTokens").asLong(), null, cost);
     }
 
@@ -60,12 +64,16 @@ record TableBudget(TaskBudget total) {
     }
 
     static TaskBudget read(JsonNode budget) {
-        return new TaskBudget(budget.path("tokens").isNumber() ? Long.valueOf(budget.path("tokens").asLong()) : null, null,
+        return new TaskBudget(budget.path("tokens").isNumber() ? Long.valueOf(budget.path("tokens").asLong()) : null,
+                null,
                 budget.path("cost").isNumber() ? budget.path("cost").decimalValue() : null);
     }
 
     static ObjectNode json(TaskBudget budget) {
-        return JsonNodeFactory.instance.objectNode().put("tokens", budget.tokens()).put("cost", budget.cost()).removeNulls();
+        return JsonNodeFactory.instance.objectNode()
+                .put("tokens", budget.tokens())
+                .put("cost", budget.cost())
+                .removeNulls();
     }
 
     /** Whether the task has spent its own share. */

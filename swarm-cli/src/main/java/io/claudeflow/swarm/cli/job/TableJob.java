@@ -56,7 +56,8 @@ final class TableJob implements Closeable {
         this.count = count;
         this.record = record;
         this.source = source;
-        loop = new PartLoop(swarm, table, count, source, record == null ? TaskBudget.NONE : record.budget(), context.terminal());
+        loop = new PartLoop(swarm, table, count, source, record == null ? TaskBudget.NONE : record.budget(),
+                context.terminal());
     }
 
     /** Runs the table of a command to its end. */
@@ -78,10 +79,12 @@ final class TableJob implements Closeable {
     }
 
     /** Returns the first task of the unfinished table that the same command has begun. */
-    static Optional<String> unfinished(CommandContext context, JobRunner runner, ExtractInput input) throws InterruptedException {
+    static Optional<String> unfinished(CommandContext context, JobRunner runner, ExtractInput input)
+            throws InterruptedException {
         var swarm = runner.connect(input.question().request());
         try (var _ = swarm.api()) {
-            return unfinished(context, swarm, identity(swarm, input, input.digest())).map(found -> found.table() + "-1");
+            return unfinished(context, swarm, identity(swarm, input, input.digest()))
+                    .map(found -> found.table() + "-1");
         }
     }
 
@@ -111,7 +114,8 @@ final class TableJob implements Closeable {
         var budget = question.budgetOfTable(input.items().contents(), swarm.cluster());
         var record = earlier != null
                 ? earlier.with(job, budget, false)
-                : new TableRecord(question.request().namePrefix + UUID.randomUUID().toString().substring(0, 8), identity, digest,
+                : new TableRecord(question.request().namePrefix + UUID.randomUUID().toString().substring(0, 8),
+                        identity, digest,
                         context.directory(), job, question.request().model.names, limits, budget, false);
         var source = new PartSource(swarm, input, record);
         record.save(context);
@@ -127,9 +131,12 @@ final class TableJob implements Closeable {
             table.loop.retryFailed();
             table.loop.begin();
             context.terminal().say("task: " + table.firstName());
-            context.terminal().say(earlier == null
-                    ? "The table has " + table.count + " parts, and each is a task. The name of any one stands for the whole table."
-                    : "The table goes on from an earlier command, which has begun " + table.loop.tasks().size() + " of its " + table.count + " parts.");
+            context.terminal()
+                    .say(earlier == null
+                            ? "The table has " + table.count
+                                    + " parts, and each is a task. The name of any one stands for the whole table."
+                            : "The table goes on from an earlier command, which has begun " + table.loop.tasks().size()
+                                    + " of its " + table.count + " parts.");
             return table;
         } catch (InterruptedException | RuntimeException e) {
             table.close();
@@ -138,7 +145,9 @@ final class TableJob implements Closeable {
     }
 
     private static void warnOfOthers(JobSwarm swarm, Submission question, Terminal terminal) {
-        KubeObject.itemsOf(new PagedList(swarm.api(), TaskPaths.all(swarm.namespace()), Map.of("labelSelector", ExtractJob.labelSelector(question))).outlines())
+        KubeObject
+                .itemsOf(new PagedList(swarm.api(), TaskPaths.all(swarm.namespace()),
+                        Map.of("labelSelector", ExtractJob.labelSelector(question))).outlines())
                 .stream()
                 .filter(task -> TaskEnd.of(task).isEmpty() && !Interrupted.is(task))
                 .forEach(task -> terminal.warn("swarmtask/" + task.name()
@@ -171,8 +180,10 @@ final class TableJob implements Closeable {
                 input = readAgain(context, record);
             } catch (SwarmException e) {
                 Usage.require(!needsAll || present == place.count(),
-                        "the table of " + part.name() + " has " + place.count() + " parts, and only " + present + " were submitted. This command cannot submit the others, because "
-                                + e.getMessage() + ". Run swarm extract again, which pays for no kept answer. To see the rows so far: swarm task items "
+                        "the table of " + part.name() + " has " + place.count() + " parts, and only " + present
+                                + " were submitted. This command cannot submit the others, because "
+                                + e.getMessage()
+                                + ". Run swarm extract again, which pays for no kept answer. To see the rows so far: swarm task items "
                                 + swarm.selected(part.name()) + " -o csv");
             }
         }
@@ -189,12 +200,15 @@ final class TableJob implements Closeable {
     }
 
     /** Throws Invalid with a reason that continues a sentence. */
-    private static ExtractInput readAgain(CommandContext context, @Nullable TableRecord record) throws InterruptedException, IOException {
+    private static ExtractInput readAgain(CommandContext context, @Nullable TableRecord record)
+            throws InterruptedException, IOException {
         if (record == null) {
             throw new SwarmException(ErrorCode.INVALID, "the table was begun on another machine, or by another user");
         }
         var job = ExtractJob.ofRecord(record.job());
-        Usage.require(!job.rows || Files.isRegularFile(record.directory().resolve(job.inputs.getFirst())) && !job.inputs.getFirst().matches("-|/dev/.*"),
+        Usage.require(
+                !job.rows || Files.isRegularFile(record.directory().resolve(job.inputs.getFirst()))
+                        && !job.inputs.getFirst().matches("-|/dev/.*"),
                 "its rows came from a pipe, or their file is gone");
         var input = job.read(new CommandContext(context.terminal(), context.variables(), record.directory()),
                 request -> request.sandbox = record.job().path("sandbox").asBoolean() ? Boolean.TRUE : null);
@@ -222,7 +236,8 @@ final class TableJob implements Closeable {
     private String firstName() {
         var first = loop.tasks().firstEntry();
         if (first == null) {
-            throw new SwarmException(ErrorCode.INVALID, "the table has no task, because they were deleted, or because each document is too large for this swarm");
+            throw new SwarmException(ErrorCode.INVALID,
+                    "the table has no task, because they were deleted, or because each document is too large for this swarm");
         }
         return first.getValue().name();
     }
@@ -237,13 +252,15 @@ final class TableJob implements Closeable {
                 if (task != null) {
                     parts.add(swarm.api(), new NamedTask(task.name(), swarm.tasks().get(task.name()), swarm.cluster()));
                 } else {
-                    Usage.require(source != null, "part " + number + " of the table has no task; run swarm extract again, which pays for no kept answer");
+                    Usage.require(source != null, "part " + number
+                            + " of the table has no task; run swarm extract again, which pays for no kept answer");
                     parts.addUnrun(Objects.requireNonNull(source).items(number), reason);
                 }
             }, timeout);
         } catch (SwarmException e) {
             if (e.code().blame() != ErrorCode.Blame.USER && !e.code().equals(TaskWait.NOT_ENDED)) {
-                terminal.say("The table is not lost. To go on, run the same command again, or: " + command("wait", name, file));
+                terminal.say("The table is not lost. To go on, run the same command again, or: "
+                        + command("wait", name, file));
             }
             throw e;
         }
@@ -252,7 +269,10 @@ final class TableJob implements Closeable {
         if (record != null) {
             record.with(record.job(), record.budget(), true).save(context);
         }
-        long unfinished = written.runs().stream().filter(run -> !run.path("phase").asText().equals("Completed")).count();
+        long unfinished = written.runs()
+                .stream()
+                .filter(run -> !run.path("phase").asText().equals("Completed"))
+                .count();
         var whole = PartSummary.whole(loop.spenders(), loop.stop(), unfinished, written.runs().size());
         var status = TaskStatus.ofResource(whole);
         PartSummary.warnings(List.copyOf(loop.tasks().values())).forEach(terminal::warn);
@@ -260,13 +280,15 @@ final class TableJob implements Closeable {
         written.summary().forEach(terminal::say);
         terminal.say(status.usage() == null ? "No model was called." : status.usage().line());
         return new JobRunner.Ended(swarm.target(), new NamedTask(whole.name(), whole, swarm.cluster()), status,
-                unfinished == 0 ? ExitCode.OK : ExitCode.FAILED, new TaskOutput.PrintedTable(written.runs(), written.table(), written.summary()));
+                unfinished == 0 ? ExitCode.OK : ExitCode.FAILED,
+                new TaskOutput.PrintedTable(written.runs(), written.table(), written.summary()));
     }
 
     private void summarize(String name, TaskStatus status, TableFile file) {
         var terminal = context.terminal();
         boolean complete = status.phase().equals("Completed");
-        terminal.say(Phrases.printable("The table of " + name + ", in " + count + " parts, is " + (complete ? "complete" : "not complete: " + status.message())));
+        terminal.say(Phrases.printable("The table of " + name + ", in " + count + " parts, is "
+                + (complete ? "complete" : "not complete: " + status.message())));
         if (status.reuse() != null) {
             terminal.say("Items: " + status.reuse().reused() + " reused, " + status.reuse().ran() + " run.");
         }
@@ -274,15 +296,23 @@ final class TableJob implements Closeable {
             terminal.say("To correct the key: swarm llm use PROVIDER/MODEL --key-env NAME" + swarm.selected(""));
         }
         if (!complete) {
-            boolean spent = status.reason().equals(GatewayProtocol.BUDGET_SPENT.name()) && loop.spenders().stream().anyMatch(TableBudget::isSpent);
-            terminal.say("To run the items without an answer, and write the table again: " + command("retry", name, file)
-                    + (!spent ? "" : record != null && record.budget().cost() != null ? " --max-cost DOLLARS" : " --tokens N"));
+            boolean spent = status.reason().equals(GatewayProtocol.BUDGET_SPENT.name())
+                    && loop.spenders().stream().anyMatch(TableBudget::isSpent);
+            terminal.say(
+                    "To run the items without an answer, and write the table again: " + command("retry", name, file)
+                            + (!spent
+                                    ? ""
+                                    : record != null && record.budget().cost() != null
+                                            ? " --max-cost DOLLARS"
+                                            : " --tokens N"));
         }
     }
 
     private String command(String verb, String name, TableFile file) {
         return "swarm task " + verb + " " + swarm.selected(name)
-                + (file.isStandardOutput() ? verb.equals("retry") ? " --wait" : "" : " --output " + Phrases.quoted(file.path().toString()));
+                + (file.isStandardOutput()
+                        ? verb.equals("retry") ? " --wait" : ""
+                        : " --output " + Phrases.quoted(file.path().toString()));
     }
 
     @Override

@@ -70,7 +70,8 @@ record TableRecord(String table, String identity, String inputs, Path directory,
     }
 
     static TableRecord of(JsonNode json) {
-        return new TableRecord(json.path("table").asText(), json.path("identity").asText(), json.path("inputs").asText(),
+        return new TableRecord(json.path("table").asText(), json.path("identity").asText(),
+                json.path("inputs").asText(),
                 Path.of(json.path("directory").asText()), json.path("job"),
                 json.path("models").valueStream().map(JsonNode::asText).toList(),
                 new TableItems.Limits(json.at("/limits/items").asInt(), json.at("/limits/bytes").asLong()),
@@ -95,10 +96,12 @@ record TableRecord(String table, String identity, String inputs, Path directory,
         var folder = folder(context);
         try {
             var partial = Files.createTempFile(Files.createDirectories(folder), table, ".partial");
-            Files.move(Files.write(partial, Json.bytes(json())), folder.resolve(table + ".json"), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(Files.write(partial, Json.bytes(json())), folder.resolve(table + ".json"),
+                    StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            context.terminal().warn("after an interruption, only the same command can go on with this table, and it may pay again for calls that were under way, because "
-                    + folder + " cannot be written: " + e);
+            context.terminal()
+                    .warn("after an interruption, only the same command can go on with this table, and it may pay again for calls that were under way, because "
+                            + folder + " cannot be written: " + e);
         }
     }
 

@@ -32,8 +32,11 @@ final class TableRetry {
      */
     static int run(CommandContext context, JobSwarm swarm, KubeObject part, TaskRetry retry, @Nullable TableFile file)
             throws InterruptedException, IOException {
-        Usage.require(retry.manifest() == null && retry.corrections().isEmpty() && retry.parameters().isEmpty() && retry.repairs() == null,
-                part.name() + " is one part of a table, and all its parts ask the same question; to change that, run swarm extract again");
+        Usage.require(
+                retry.manifest() == null && retry.corrections().isEmpty() && retry.parameters().isEmpty()
+                        && retry.repairs() == null,
+                part.name()
+                        + " is one part of a table, and all its parts ask the same question; to change that, run swarm extract again");
         boolean whole = retry.all() || retry.items().isEmpty();
         var chosen = whole ? Map.<Integer, List<String>>of() : partsOf(retry.items(), swarm, part);
         if (whole) {
@@ -57,19 +60,28 @@ final class TableRetry {
                 }
             }
             int parts = TablePart.of(part).orElseThrow().count();
-            Usage.require(count > 0 || !loop.tasks().values().stream().allMatch(task -> TaskEnd.of(task).isPresent()) || loop.tasks().size() < parts,
+            Usage.require(
+                    count > 0 || !loop.tasks().values().stream().allMatch(task -> TaskEnd.of(task).isPresent())
+                            || loop.tasks().size() < parts,
                     "all " + parts + " parts of the table have completed; --item or --all runs items again");
             if (!whole) {
                 loop.onlyRetry();
             }
-            context.terminal().say("The table of " + part.name() + " runs again for "
-                    + (retry.all() ? "all items" : whole ? "the items without an answer" : String.join(", ", retry.items()) + ", and for the failed items of the same task")
-                    + ". It has " + parts + " parts, so this command waits.");
+            context.terminal()
+                    .say("The table of " + part.name() + " runs again for "
+                            + (retry.all()
+                                    ? "all items"
+                                    : whole
+                                            ? "the items without an answer"
+                                            : String.join(", ", retry.items())
+                                                    + ", and for the failed items of the same task")
+                            + ". It has " + parts + " parts, so this command waits.");
             return file == null ? await(context, swarm, loop, part, chosen) : table.finish(file, null).exitCode();
         }
     }
 
-    private static int await(CommandContext context, JobSwarm swarm, PartLoop loop, KubeObject part, Map<Integer, List<String>> chosen)
+    private static int await(CommandContext context, JobSwarm swarm, PartLoop loop, KubeObject part,
+            Map<Integer, List<String>> chosen)
             throws InterruptedException {
         var unfinished = new ArrayList<Integer>();
         loop.run((number, task, _) -> {
@@ -78,9 +90,13 @@ final class TableRetry {
             }
         }, null);
         var stop = loop.stop();
-        context.terminal().say((stop != null ? Phrases.printable("The retry has stopped, because " + stop.message())
-                : unfinished.isEmpty() ? "The retry is complete" : "Items have failed in " + Phrases.counted(unfinished.size(), "part"))
-                + ". To get the table: swarm task items " + swarm.selected(part.name()) + " --output FILE");
+        context.terminal()
+                .say((stop != null
+                        ? Phrases.printable("The retry has stopped, because " + stop.message())
+                        : unfinished.isEmpty()
+                                ? "The retry is complete"
+                                : "Items have failed in " + Phrases.counted(unfinished.size(), "part"))
+                        + ". To get the table: swarm task items " + swarm.selected(part.name()) + " --output FILE");
         return unfinished.isEmpty() && stop == null ? ExitCode.OK : ExitCode.FAILED;
     }
 
@@ -89,7 +105,11 @@ final class TableRetry {
         var found = new HashMap<Integer, List<String>>();
         var missing = new LinkedHashSet<>(items);
         for (var task : TablePart.all(swarm.api(), part)) {
-            var own = task.json().at("/spec/subtasks/0/items").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+            var own = task.json()
+                    .at("/spec/subtasks/0/items")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .collect(Collectors.toSet());
             var duplicates = Duplicates.of(task);
             for (var item : items) {
                 if (own.contains(duplicates.item(item)) || own.contains(item.replaceFirst("^each/", ""))) {
@@ -98,8 +118,9 @@ final class TableRetry {
                 }
             }
         }
-        Usage.require(missing.isEmpty(), "--item: no task of the table has " + Phrases.printable(String.join(", ", missing))
-                + "; see: swarm task items " + swarm.selected(part.name()));
+        Usage.require(missing.isEmpty(),
+                "--item: no task of the table has " + Phrases.printable(String.join(", ", missing))
+                        + "; see: swarm task items " + swarm.selected(part.name()));
         return found;
     }
 }

@@ -101,9 +101,12 @@ public final class TaskRetryCommand implements Callable<Integer> {
             var retry = retry(task);
             if (task.resource() != null && TablePart.of(task.resource()).isPresent()) {
                 try (var jobs = new FollowedJobs(context.terminal())) {
-                    jobs.hint(part -> new WaitCommand(context).with("--output", output).of(part) + api.selection(part.namespace()));
-                    return TableRetry.run(context, new JobSwarm(where.selection().target(context), api, task.swarm(), jobs),
-                            task.resource(), retry, table == null && wait ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : table);
+                    jobs.hint(part -> new WaitCommand(context).with("--output", output).of(part)
+                            + api.selection(part.namespace()));
+                    return TableRetry.run(context,
+                            new JobSwarm(where.selection().target(context), api, task.swarm(), jobs),
+                            task.resource(), retry,
+                            table == null && wait ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : table);
                 }
             }
             if (task.resource() == null) {
@@ -128,8 +131,12 @@ public final class TaskRetryCommand implements Callable<Integer> {
 
     private String whatRunsAgain(KubeObject task, TaskRetry retry) {
         if (Templates.hasRepositories(task)) {
-            return all ? "runs again for all repositories" : "runs again for the repositories that have failed"
-                    + (task.json().at("/spec/cancel").asBoolean() ? ", or that its cancellation has stopped" : "");
+            return all
+                    ? "runs again for all repositories"
+                    : "runs again for the repositories that have failed"
+                            + (task.json().at("/spec/cancel").asBoolean()
+                                    ? ", or that its cancellation has stopped"
+                                    : "");
         }
         if (file != null || !retry.corrections().isEmpty()) {
             return "runs again with its corrections";

@@ -77,14 +77,15 @@ public final class TaskWaitCommand implements Callable<Integer> {
         }
         try (var api = where.api(context)) {
             if (stopped.isPresent()) {
-                for (var cluster : api.list("apis/swarm.claudeflow.io/v1alpha1/namespaces/" + where.namespace(api) + "/swarmclusters")) {
+                for (var cluster : api.list(
+                        "apis/swarm.claudeflow.io/v1alpha1/namespaces/" + where.namespace(api) + "/swarmclusters")) {
                     new AutoStart(context, stopped.get()).awaitReady(api, cluster);
                 }
             }
             return patch || folder != null || apply || report != null
                     || new Tasks(api, where.namespace(api)).find(name).flatMap(TablePart::of).isPresent()
-                    ? endJob(api, table)
-                    : new TaskOutput(api, context.terminal(), null, table).await(where, name, timeout);
+                            ? endJob(api, table)
+                            : new TaskOutput(api, context.terminal(), null, table).await(where, name, timeout);
         }
     }
 
@@ -102,7 +103,8 @@ public final class TaskWaitCommand implements Callable<Integer> {
                 ? context.resolve(Objects.requireNonNullElse(folder, Path.of("")))
                 : null;
         Usage.require(root != null || folder == null && !apply,
-                task.name() + " has not got the files of a folder, so --folder and --apply do not go with it; use --patch");
+                task.name()
+                        + " has not got the files of a folder, so --folder and --apply do not go with it; use --patch");
         if (root != null) {
             TaskFolder.requireSame(task, root);
         }
@@ -119,8 +121,9 @@ public final class TaskWaitCommand implements Callable<Integer> {
             var ended = file != null && TablePart.of(task).isPresent()
                     ? TableJob.follow(context, new JobSwarm(target, api, swarm, jobs), task, file, timeout)
                     : JobRunner.Ended.of(target, swarm,
-                    new TaskOutput(api, terminal, null, file).awaitJob(new NamedTask(task.name(), task, swarm), timeout,
-                            jobs));
+                            new TaskOutput(api, terminal, null, file).awaitJob(new NamedTask(task.name(), task, swarm),
+                                    timeout,
+                                    jobs));
             return JobOptions.finish(
                     fixes ? new FixPatch(terminal, root, apply).finish(ended) : JobReport.ofTable(ended, terminal),
                     report, context);

@@ -157,7 +157,8 @@ public record ModelSetting(KubeApi api) {
             if (carried.get()) {
                 Stream.of("languageModels", DEFAULTS, "budget")
                         .filter(field -> from.json().path("spec").has(field) && !present.json().path("spec").has(field))
-                        .forEach(field -> patch.withObjectProperty("spec").set(field, from.json().path("spec").get(field)));
+                        .forEach(field -> patch.withObjectProperty("spec")
+                                .set(field, from.json().path("spec").get(field)));
                 if (from.json().at(LLM).isObject()) {
                     annotations.put(CHOSEN, CARRIED);
                     patch.withObject("/spec/agentTemplate").set("llm", from.json().at(LLM));

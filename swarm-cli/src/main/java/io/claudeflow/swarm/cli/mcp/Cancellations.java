@@ -102,7 +102,8 @@ final class Cancellations {
         return byId.values()
                 .stream()
                 .filter(request -> request.tool().equals(tool)
-                        && (request.arguments().equals(arguments) || request.arguments().isEmpty() && arguments.isEmpty())
+                        && (request.arguments().equals(arguments)
+                                || request.arguments().isEmpty() && arguments.isEmpty())
                         && request.begun().compareAndSet(false, true))
                 .findFirst()
                 .orElseGet(() -> new Request(tool, arguments, new AtomicBoolean(true), new CompletableFuture<>()));

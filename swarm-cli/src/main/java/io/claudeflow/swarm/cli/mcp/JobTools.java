@@ -126,7 +126,8 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
                         call.task = input.create(runner, context);
                     }
                 }
-                call.report = JobReport.ofTable(runner.follow(call.task, file, arguments.timeLeft()), context.terminal());
+                call.report = JobReport.ofTable(runner.follow(call.task, file, arguments.timeLeft()),
+                        context.terminal());
                 summarizeRows(call.report);
                 return call.report.exitCode();
             }

@@ -33,7 +33,8 @@ public record CommandContext(Terminal terminal, Map<String, String> variables, P
     public boolean inCi() {
         var ci = variable("CI");
         return ci == null
-                ? Stream.of("TF_BUILD", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID").anyMatch(name -> variable(name) != null)
+                ? Stream.of("TF_BUILD", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID")
+                        .anyMatch(name -> variable(name) != null)
                 : !ci.matches("(?i)false|0|no|off");
     }
 

@@ -194,7 +194,8 @@ public final class MemoryClient implements AutoCloseable {
         try {
             var space = service.get(StoredArchive.UPLOADS);
             return Optional.of(new FileSpace(space.path("store").asText(), space.path("usedBytes").asLong(),
-                    space.path("limitBytes").asLong(), space.path("roomBytes").asLong(), space.path("maxUploadBytes").asLong()));
+                    space.path("limitBytes").asLong(), space.path("roomBytes").asLong(),
+                    space.path("maxUploadBytes").asLong()));
         } catch (SwarmException e) {
             if (e.code().equals(ErrorCode.NOT_FOUND)) {
                 return Optional.empty();

@@ -41,7 +41,9 @@ public final class TaskCancelCommand implements Callable<Integer> {
                     }
                 } else if (tasks.cancel(name)) {
                     context.terminal().line("swarmtask.swarm.claudeflow.io/" + name + " cancelled");
-                    TablePart.of(found).ifPresent(part -> context.terminal().say("That covers all " + part.count() + " parts of its table."));
+                    TablePart.of(found)
+                            .ifPresent(part -> context.terminal()
+                                    .say("That covers all " + part.count() + " parts of its table."));
                 } else {
                     context.terminal().say("swarmtask/" + name + " has ended already");
                 }

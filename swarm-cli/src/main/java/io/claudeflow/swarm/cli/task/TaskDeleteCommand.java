@@ -84,11 +84,17 @@ public final class TaskDeleteCommand implements Callable<Integer> {
                                 + (dryRun ? " (dry run)" : ""));
             }
             if (!dryRun && !names.isEmpty()) {
-                chosen.stream().flatMap(task -> TablePart.of(task).stream()).map(TablePart::table).distinct()
-                        .filter(table -> !TablePart.all(api, where.of(api), table).stream()
-                                .map(KubeObject::name).allMatch(names::contains))
-                        .forEach(table -> context.terminal().say("Its table has further parts. To delete them all: swarm task delete --selector "
-                                + TablePart.LABEL + "=" + table + api.selection(where.of(api))));
+                chosen.stream()
+                        .flatMap(task -> TablePart.of(task).stream())
+                        .map(TablePart::table)
+                        .distinct()
+                        .filter(table -> !TablePart.all(api, where.of(api), table)
+                                .stream()
+                                .map(KubeObject::name)
+                                .allMatch(names::contains))
+                        .forEach(table -> context.terminal()
+                                .say("Its table has further parts. To delete them all: swarm task delete --selector "
+                                        + TablePart.LABEL + "=" + table + api.selection(where.of(api))));
             }
             if (chosen.isEmpty()) {
                 context.terminal().say("No SwarmTask matches.");

@@ -33,7 +33,10 @@ public final class TaskKeepCommand implements Callable<Integer> {
     public Integer call() {
         try (var api = where.server.open(context)) {
             var tasks = new Tasks(api, where.of(api));
-            for (var task : names.stream().map(tasks::get).flatMap(named -> TablePart.all(api, named).stream()).toList()) {
+            for (var task : names.stream()
+                    .map(tasks::get)
+                    .flatMap(named -> TablePart.all(api, named).stream())
+                    .toList()) {
                 var patch = JsonNodeFactory.instance.objectNode();
                 patch.putObject("spec").putNull("ttlSecondsAfterFinished");
                 // A job of release 0.5.0 has no expiry, and keeps its inputs only once it has the label.

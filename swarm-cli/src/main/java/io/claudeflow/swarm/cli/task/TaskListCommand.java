@@ -94,7 +94,9 @@ public final class TaskListCommand implements Callable<Integer> {
                 selector == null ? Map.of() : Map.of("labelSelector", selector)), allNamespaces);
         var warnings = history.ask(selector == null ? Overview.list(api, namespace, "swarmclusters") : List.of(),
                 swarm -> ServiceOptions.hivemind(api, swarm), since);
-        var rows = (output == Output.WIDE ? history.rows() : history.rowsWithWholeTables()).stream().filter(wanted).toList();
+        var rows = (output == Output.WIDE ? history.rows() : history.rowsWithWholeTables()).stream()
+                .filter(wanted)
+                .toList();
         if (rows.isEmpty()) {
             context.terminal().say("No tasks found.");
         } else {

@@ -81,7 +81,8 @@ public record AutoStart(CommandContext context, DataDirectory data) {
         }
         var lifetime = Lifetime.of(data);
         var run = RunRecord.running(data.runRecord());
-        if (run.isEmpty() || run.equals(before) && !(lifetime.endsWithCommands() && isStarting(run.get(), AWAKE_WITHIN))) {
+        if (run.isEmpty()
+                || run.equals(before) && !(lifetime.endsWithCommands() && isStarting(run.get(), AWAKE_WITHIN))) {
             return;
         }
         try (var api = KubeApi.open(KubeTarget.local(data))) {

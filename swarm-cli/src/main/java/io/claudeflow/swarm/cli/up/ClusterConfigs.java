@@ -59,10 +59,19 @@ final class ClusterConfigs {
      * refuses uploads to a full memory.
      */
     private static void dropGatewaysWithoutFolder(KubernetesClient client) {
-        for (var gateway : client.apps().deployments().inAnyNamespace().withLabel(Labels.COMPONENT, Labels.MEMORY_GATEWAY)
-                .withLabel(Labels.MANAGED_BY, Labels.CLUSTER_OPERATOR).list().getItems()) {
+        for (var gateway : client.apps()
+                .deployments()
+                .inAnyNamespace()
+                .withLabel(Labels.COMPONENT, Labels.MEMORY_GATEWAY)
+                .withLabel(Labels.MANAGED_BY, Labels.CLUSTER_OPERATOR)
+                .list()
+                .getItems()) {
             var spec = gateway.getSpec();
-            if (spec.getTemplate().getSpec().getVolumes().stream().allMatch(volume -> volume.getPersistentVolumeClaim() == null)) {
+            if (spec.getTemplate()
+                    .getSpec()
+                    .getVolumes()
+                    .stream()
+                    .allMatch(volume -> volume.getPersistentVolumeClaim() == null)) {
                 var namespace = gateway.getMetadata().getNamespace();
                 client.resource(gateway).delete();
                 client.apps().replicaSets().inNamespace(namespace).withLabelSelector(spec.getSelector()).delete();

@@ -84,7 +84,9 @@ record OpenWork(KubeApi api) {
         var jobs = StoredJobs.among(api, tasks);
         var history = new History(tasks, false);
         return !askLeaders(history)
-                || history.rows().stream().anyMatch(task -> open(task) && !jobs.hasInterrupted(task) || task.time().isAfter(since));
+                || history.rows()
+                        .stream()
+                        .anyMatch(task -> open(task) && !jobs.hasInterrupted(task) || task.time().isAfter(since));
     }
 
     /** Leaves an empty file for {@link #refuse} if a ledger has unfinished tasks of clients, because no ledger can be read before the pods start. */

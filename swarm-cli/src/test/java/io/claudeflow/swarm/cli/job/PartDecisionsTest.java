@@ -36,7 +36,8 @@ class PartDecisionsTest {
     }
 
     private static KubeObject task(String phase, String budget, String usage) throws IOException {
-        return new KubeObject(json("{'metadata': {'name': 't-1'}, 'spec': {'budget': " + budget + "}, 'status': {'phase': '" + phase + "', 'usage': " + usage + "}}"));
+        return new KubeObject(json("{'metadata': {'name': 't-1'}, 'spec': {'budget': " + budget
+                + "}, 'status': {'phase': '" + phase + "', 'usage': " + usage + "}}"));
     }
 
     private static TaskBudget budget(long tokens, String cost) {
@@ -47,7 +48,8 @@ class PartDecisionsTest {
     void anEndedPartGivesBackWhatItHasNotSpentAndARunningOneDoesNot() throws IOException {
         var usage = "{'inputTokens': 90, 'outputTokens': 10, 'cost': 0.25}";
         var limits = "{'tokens': 400, 'cost': 1}";
-        var free = new TableBudget(budget(1_000, "3")).without(List.of(task("Completed", limits, usage), task("Running", limits, usage)));
+        var free = new TableBudget(budget(1_000, "3"))
+                .without(List.of(task("Completed", limits, usage), task("Running", limits, usage)));
 
         assertEquals(budget(500, "1.75"), free.total());
         assertEquals(budget(300, "1"), free.share(budget(100, "0.25"), 0.5));
@@ -69,8 +71,10 @@ class PartDecisionsTest {
         var paid = "'calls': 1, 'inputTokens': 5, 'cost': 0.5, 'costBasis': {'currency': 'USD'}";
         var one = json("{" + paid + ", 'models': [{'model': 'a', " + paid + "}]}");
         var sum = PartSummary.sum(List.of(one, one));
-        assertEquals("2 10 1.0 USD 1.0", Stream.of("/calls", "/inputTokens", "/cost", "/costBasis/currency", "/models/0/cost")
-                .map(field -> String.valueOf(sum.at(field).isBigDecimal() ? (Object) sum.at(field).asDouble() : sum.at(field).asText()))
+        assertEquals("2 10 1.0 USD 1.0", Stream
+                .of("/calls", "/inputTokens", "/cost", "/costBasis/currency", "/models/0/cost")
+                .map(field -> String.valueOf(
+                        sum.at(field).isBigDecimal() ? (Object) sum.at(field).asDouble() : sum.at(field).asText()))
                 .collect(Collectors.joining(" ")));
         assertFalse(PartSummary.sum(List.of(one, json("{'calls': 1}"))).has("cost"), "a call had no price");
     }
@@ -96,7 +100,8 @@ class PartDecisionsTest {
     @Test
     void theStoredRecordOpensAndOnlyItsOwnerCanReadIt(@TempDir Path home) throws IOException {
         JsonNode golden;
-        try (var file = Objects.requireNonNull(PartDecisionsTest.class.getResourceAsStream("/golden/table-record-1.json"))) {
+        try (var file = Objects
+                .requireNonNull(PartDecisionsTest.class.getResourceAsStream("/golden/table-record-1.json"))) {
             golden = Json.read(file.readAllBytes());
         }
         var record = TableRecord.of(golden);

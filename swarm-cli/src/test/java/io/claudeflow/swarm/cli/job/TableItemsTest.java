@@ -36,7 +36,8 @@ class TableItemsTest {
     }
 
     private TableItems rows(int count, IntFunction<String> row) throws IOException {
-        Files.write(folder.resolve("t.csv"), Stream.concat(Stream.of("a;b"), IntStream.rangeClosed(1, count).mapToObj(row)).toList());
+        Files.write(folder.resolve("t.csv"),
+                Stream.concat(Stream.of("a;b"), IntStream.rangeClosed(1, count).mapToObj(row)).toList());
         return RowItems.read(context(), "t.csv", null);
     }
 
@@ -48,7 +49,9 @@ class TableItemsTest {
 
     private void zip(int count, IntFunction<String> name, IntFunction<String> content) throws IOException {
         var files = new TreeMap<String, FileVersion>();
-        IntStream.range(0, count).forEach(at -> files.put(name.apply(at), FileVersion.of(content.apply(at).getBytes(StandardCharsets.UTF_8))));
+        IntStream.range(0, count)
+                .forEach(at -> files.put(name.apply(at),
+                        FileVersion.of(content.apply(at).getBytes(StandardCharsets.UTF_8))));
         ZipFiles.write(files, Files.newOutputStream(folder.resolve("in.zip")));
     }
 
@@ -66,7 +69,8 @@ class TableItemsTest {
             assertEquals(IntStream.rangeClosed(1, 30_000).mapToObj(String::valueOf).toList(),
                     parts.stream().flatMap(part -> items.list(part).names().stream()).toList());
             var last = items.list(parts.getLast()).data();
-            assertEquals("{\"a\":\"30000\",\"b\":\"x\"}", Objects.requireNonNull(last.get(ItemSettings.TEXTS + 30_000)).text("row", 99));
+            assertEquals("{\"a\":\"30000\",\"b\":\"x\"}",
+                    Objects.requireNonNull(last.get(ItemSettings.TEXTS + 30_000)).text("row", 99));
             assertTrue(last.containsKey(ItemSettings.COLUMNS) && last.containsKey(ItemSettings.SEPARATOR));
             assertEquals(List.of("1", "6001", "12001", "18001", "24001"), items.sample(5, WIDE).names());
         }
@@ -76,7 +80,10 @@ class TableItemsTest {
     void aPartWaitsForTheOneBeforeItOnlyIfTheyShareARow() throws IOException {
         try (var items = rows(6, at -> (at == 5 ? 4 : at) + ";x")) {
             assertEquals(List.of(false, false, true),
-                    items.cut(new TableItems.Limits(2, Long.MAX_VALUE)).stream().map(TableItems.Part::repeats).toList());
+                    items.cut(new TableItems.Limits(2, Long.MAX_VALUE))
+                            .stream()
+                            .map(TableItems.Part::repeats)
+                            .toList());
         }
     }
 
@@ -88,7 +95,8 @@ class TableItemsTest {
         Files.copy(folder.resolve("a"), folder.resolve("z"));
         try (var items = documents()) {
             var lists = items.cut(new TableItems.Limits(100, 5_000)).stream().map(items::list).toList();
-            assertEquals(List.of(List.of("a", "b"), List.of("c"), List.of("d")), lists.stream().map(ItemList::names).toList());
+            assertEquals(List.of(List.of("a", "b"), List.of("c"), List.of("d")),
+                    lists.stream().map(ItemList::names).toList());
             assertEquals(Map.of("z", "a"), lists.getFirst().duplicates().originals());
             assertEquals(5, items.rows());
         }
@@ -126,9 +134,13 @@ class TableItemsTest {
     @Test
     void twoPartsFitTheRoom() {
         long mib = 1 << 20;
-        assertEquals(63 * mib, ExtractInput.partBytes(new FileSpace(FileSpace.MEMORY, 0, 800 * mib, 800 * mib, 64 * mib)));
-        assertEquals(25 * mib, ExtractInput.partBytes(new FileSpace(FileSpace.MEMORY, 0, 100 * mib, 100 * mib, 64 * mib)));
-        assertEquals(20 * mib, ExtractInput.partBytes(new FileSpace(FileSpace.MEMORY, 760 * mib, 800 * mib, 40 * mib, 64 * mib)));
-        assertEquals(50 * mib, ExtractInput.partBytes(new FileSpace(FileSpace.FOLDER, 200 * mib, 200 * mib, 0, 200 * mib)));
+        assertEquals(63 * mib,
+                ExtractInput.partBytes(new FileSpace(FileSpace.MEMORY, 0, 800 * mib, 800 * mib, 64 * mib)));
+        assertEquals(25 * mib,
+                ExtractInput.partBytes(new FileSpace(FileSpace.MEMORY, 0, 100 * mib, 100 * mib, 64 * mib)));
+        assertEquals(20 * mib,
+                ExtractInput.partBytes(new FileSpace(FileSpace.MEMORY, 760 * mib, 800 * mib, 40 * mib, 64 * mib)));
+        assertEquals(50 * mib,
+                ExtractInput.partBytes(new FileSpace(FileSpace.FOLDER, 200 * mib, 200 * mib, 0, 200 * mib)));
     }
 }

@@ -43,7 +43,8 @@ record StepRepositories(ShellConfig config, StepFolder folder, StepView view, Ru
         }
         try {
             if (!covered) {
-                new TemporaryRepository(new Git(git.get(), folder.work()), copy.installed(), copy::isUntouched).create(inputs.get());
+                new TemporaryRepository(new Git(git.get(), folder.work()), copy.installed(), copy::isUntouched)
+                        .create(inputs.get());
             }
             copy.keepOutOfChanges(".git");
         } catch (IOException e) {
@@ -91,7 +92,8 @@ record StepRepositories(ShellConfig config, StepFolder folder, StepView view, Ru
         try {
             var objects = new HistoryCache(config.machineFolder(), git.program()).objects(history, files::closeLater);
             new TemporaryRepository(git, ignored,
-                    (path, file) -> copy.isUntouched(inner + path.substring(outer.length()), file)).create(history, objects, outer, tracked, submodules);
+                    (path, file) -> copy.isUntouched(inner + path.substring(outer.length()), file))
+                    .create(history, objects, outer, tracked, submodules);
             view.readable().add(objects);
             copy.keepOutOfChanges(inner + ".git");
             return true;

@@ -153,11 +153,13 @@ class TaskDataTest extends TestLeader {
 
     @Test
     void anArchiveAnswersAsTheLedgerDoes() {
-        start(subtask("each", ":").each(IntStream.range(0, 1_010).mapToObj(String::valueOf).toList()), subtask("other", ":"));
+        start(subtask("each", ":").each(IntStream.range(0, 1_010).mapToObj(String::valueOf).toList()),
+                subtask("other", ":"));
         run("each/1005", true, "");
         var first = RunArchive.page(task(), 0, true);
         var last = RunArchive.page(task(), first.last(), true);
-        archive = List.of(Json.write(new ArchivedRuns(1, last.subtasks(), List.of(first.last(), last.last()))), first.json(),
+        archive = List.of(Json.write(new ArchivedRuns(1, last.subtasks(), List.of(first.last(), last.last()))),
+                first.json(),
                 last.json());
 
         assertEquals(List.of(true, false), List.of(first.more(), last.more()));
@@ -175,7 +177,8 @@ class TaskDataTest extends TestLeader {
         archive = Files.readAllLines(Path.of("src/test/resources/golden/archived-runs-1.txt"));
 
         assertEquals(archive,
-                List.of(Json.write(new ArchivedRuns(ArchivedRuns.FORMAT, page.subtasks(), List.of(page.last()))), page.json()));
+                List.of(Json.write(new ArchivedRuns(ArchivedRuns.FORMAT, page.subtasks(), List.of(page.last()))),
+                        page.json()));
         assertEquals(items("t", null, null), items("dropped", null, null));
     }
 

@@ -51,7 +51,8 @@ public final class InputBatches {
         long size = Files.size(file);
         var head = new String(start, TextDecoder.charset(start));
         if (InputTable.isWorkbook(start, sheet) || size <= HEAD_SIZE || size <= MAX_FENCED_BYTES && isFenced(head)) {
-            InputTable.require(size <= MAX_WORKBOOK_BYTES, "a workbook is read in one piece, and this one has more than 1 GiB; save it as CSV");
+            InputTable.require(size <= MAX_WORKBOOK_BYTES,
+                    "a workbook is read in one piece, and this one has more than 1 GiB; save it as CSV");
             receiver.accept(InputTable.read(Files.readAllBytes(file), sheet, ANY_ROWS, notices));
             return;
         }

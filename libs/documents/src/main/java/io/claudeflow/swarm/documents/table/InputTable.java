@@ -36,7 +36,8 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
             "SQLite format 3",
             "it is a database; export its table with: sqlite3 -header -csv FILE 'select * from TABLE'",
             "\\x1F\\x8B", "it is compressed; unpack it with gunzip",
-            "%PDF-", "it is a PDF; to ask about documents, use swarm extract without --rows, or swarm task submit with --input and --each");
+            "%PDF-",
+            "it is a PDF; to ask about documents, use swarm extract without --rows, or swarm task submit with --input and --each");
 
     /**
      * Throws IllegalArgumentException with the cause.
@@ -49,7 +50,8 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
                 : ofText(MarkdownFence.content(decode(saved, notices), notices), maxRows, notices);
         require(!table.rows.isEmpty(), "it has no row below its header");
         require(table.rows.size() <= maxRows,
-                "it has more than " + maxRows + " rows; split it, or use swarm extract or map in Python, which take any number");
+                "it has more than " + maxRows
+                        + " rows; split it, or use swarm extract or map in Python, which take any number");
         return table;
     }
 

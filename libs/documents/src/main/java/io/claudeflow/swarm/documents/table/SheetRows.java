@@ -50,7 +50,8 @@ final class SheetRows {
             var sheet = workbook.readWithValues(tab, maxRows + TextColumns.SAMPLE_ROWS, MAX_CHARS);
             if (sheet.truncated() && sheet.rows().size() <= maxRows + TextColumns.SAMPLE_ROWS) {
                 throw new IllegalArgumentException(
-                        "the sheet " + tab.name() + " has more than " + (MAX_CHARS >> 20) + " MiB of text, and a sheet is read in one piece; save it as CSV, which swarm extract reads at any size");
+                        "the sheet " + tab.name() + " has more than " + (MAX_CHARS >> 20)
+                                + " MiB of text, and a sheet is read in one piece; save it as CSV, which swarm extract reads at any size");
             }
             if (!sheet.rows().isEmpty()) {
                 if (name == null && tabs.size() > 1) {

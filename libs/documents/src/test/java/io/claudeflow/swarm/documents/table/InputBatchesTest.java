@@ -52,7 +52,8 @@ class InputBatchesTest {
 
     @Test
     void readsSeparatedValuesInBatches() throws IOException {
-        var text = "A title\r\n\r\nname;note;n\r\n" + rows("#;\"two\r\nlines; \"\"quoted\"\"\";1", "\r\n") + "\r\nTotal;;9\r\n";
+        var text = "A title\r\n\r\nname;note;n\r\n" + rows("#;\"two\r\nlines; \"\"quoted\"\"\";1", "\r\n")
+                + "\r\nTotal;;9\r\n";
         for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, Charset.forName("windows-1252"))) {
             assertTrue(assertSame(text, charset) < ROWS / 2, charset.name());
         }

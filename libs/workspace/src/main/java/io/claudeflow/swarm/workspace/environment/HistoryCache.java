@@ -64,7 +64,8 @@ public record HistoryCache(Path machineFolder, Path git) {
     }
 
     /** Git runs in a new repository that only reads the user's objects, so it neither writes to theirs nor uses their settings. */
-    private void pack(Borrowed.History history, TreeSet<String> tips, List<Path> bases, Path folder) throws IOException {
+    private void pack(Borrowed.History history, TreeSet<String> tips, List<Path> bases, Path folder)
+            throws IOException {
         var scratch = new Git(git, folder);
         scratch.init(history.head(), "--bare");
         var alternates = Files.writeString(folder.resolve("objects/info/alternates"), history.objects() + "\n");
@@ -85,7 +86,9 @@ public record HistoryCache(Path machineFolder, Path git) {
     private static List<String> reuse(List<Path> bases, List<String> contents, Git scratch) throws IOException {
         for (var base : bases) {
             var packs = FileTrees.children(base.resolve("pack"));
-            var earlier = Files.exists(base.resolve(CONTENTS)) ? Files.readAllLines(base.resolve(CONTENTS)) : List.<String>of();
+            var earlier = Files.exists(base.resolve(CONTENTS))
+                    ? Files.readAllLines(base.resolve(CONTENTS))
+                    : List.<String>of();
             if (earlier.size() > 1 && earlier.getFirst().equals(contents.getFirst()) && packs.size() < MAX_PACK_FILES
                     && reaches(contents.subList(1, contents.size()), earlier.subList(1, earlier.size()), scratch)) {
                 for (var pack : packs) {
@@ -100,7 +103,8 @@ public record HistoryCache(Path machineFolder, Path git) {
     private static boolean reaches(List<String> tips, List<String> earlier, Git scratch) {
         try {
             return scratch
-                    .read(out -> Git.write(out, revisions(earlier, tips)), "rev-list", "--objects", "--max-count=1", "--stdin")
+                    .read(out -> Git.write(out, revisions(earlier, tips)), "rev-list", "--objects", "--max-count=1",
+                            "--stdin")
                     .isEmpty();
         } catch (IOException ofAnotherRepository) {
             return false;

@@ -240,7 +240,8 @@ public final class FolderScan {
             var kind = file.startsWith(".git") ? Ignored.BY_GIT : Ignored.BY_SWARM;
             var name = prefix + file;
             // Most folders have none, and only the first of these calls finds that out without an exception.
-            if (Files.exists(root.resolve(name)) && Files.isRegularFile(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+            if (Files.exists(root.resolve(name))
+                    && Files.isRegularFile(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 var patterns = new IgnoreNode();
                 patterns.parse(new ByteArrayInputStream(unicode(root.resolve(name))));
                 rules.addFirst(new Rules(prefix, kind, patterns));

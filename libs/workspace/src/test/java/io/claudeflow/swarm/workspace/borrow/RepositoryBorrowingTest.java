@@ -68,7 +68,8 @@ class RepositoryBorrowingTest extends OnUsersMachine {
         var history = list().repository().histories().getFirst();
         var step = Files.createDirectory(machine.resolve("step"));
         var objects = new HistoryCache(machine.resolve("data"), Path.of("git")).objects(history, _ -> {});
-        new TemporaryRepository(new Git(Path.of("git"), step), List.of(), (_, _) -> false).create(history, objects, "", Map.of(),
+        new TemporaryRepository(new Git(Path.of("git"), step), List.of(), (_, _) -> false).create(history, objects, "",
+                Map.of(),
                 Map.of());
 
         assertEquals(Set.of("refs/heads/main", "refs/tags/v1"), history.refs().keySet());

@@ -52,6 +52,8 @@ record JobData(TaskStores data) {
         var run = new Artifacts.Run(command.taskUid(), ArchivedRuns.ARCHIVE.step(), ArchivedRuns.ARCHIVE.attempt());
         return (command.number() == 1 ? artifacts.remove(run) : Future.succeededFuture(0L))
                 .compose(_ -> artifacts.put(run, command.number(), command.json().getBytes(StandardCharsets.UTF_8)))
-                .compose(_ -> command.parts() == 0 ? Future.succeededFuture() : artifacts.complete(run, command.parts(), 0));
+                .compose(_ -> command.parts() == 0
+                        ? Future.succeededFuture()
+                        : artifacts.complete(run, command.parts(), 0));
     }
 }

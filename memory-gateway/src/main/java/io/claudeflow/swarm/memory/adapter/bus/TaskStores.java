@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The stores of all kinds of tasks' data, which share one room and one sweep. Used on the memory's context. */
-public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts recorded, Results results, Logs logs, ItemTexts texts,
+public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts recorded, Results results, Logs logs,
+        ItemTexts texts,
         Sweep sweep, Supplier<Future<FileSpace>> space) {
     /** How much more than a write needs is moved to the folder, so that the next writes need not wait. */
     private static final long SPARE_BYTES = 32L << 20;
@@ -41,7 +42,8 @@ public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts
         var results = new Results(entries, room);
         var logs = new Logs(entries, room);
         var texts = new ItemTexts(entries, room);
-        var sweep = new Sweep(store, entries, tasks, new UploadEviction(artifacts, memory, tasks, clock), results, logs, texts);
+        var sweep = new Sweep(store, entries, tasks, new UploadEviction(artifacts, memory, tasks, clock), results, logs,
+                texts);
         if (folder == null) {
             room.reclaimWith(sweep);
         } else {
@@ -53,12 +55,14 @@ public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts
                     .compose(after -> sweep.reclaim(after, bytes)));
             folder.reclaimWith(sweep::freeFiles);
         }
-        return new TaskStores(artifacts, new Uploads(artifacts, memory), new RecordedArtifacts(artifacts, tasks), results, logs, texts, sweep, () -> space(store, bucket, folder));
+        return new TaskStores(artifacts, new Uploads(artifacts, memory), new RecordedArtifacts(artifacts, tasks),
+                results, logs, texts, sweep, () -> space(store, bucket, folder));
     }
 
     private static Future<FileSpace> space(EntryStore store, @Nullable Bucket bucket, @Nullable FolderRoom folder) {
         if (bucket != null) {
-            return Future.succeededFuture(new FileSpace(FileSpace.S3, 0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
+            return Future
+                    .succeededFuture(new FileSpace(FileSpace.S3, 0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
         }
         return folder != null
                 ? folder.space()

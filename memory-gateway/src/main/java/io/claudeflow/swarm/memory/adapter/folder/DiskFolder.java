@@ -111,7 +111,8 @@ public final class DiskFolder implements Folder {
             try {
                 return Files.readAllBytes(file(name));
             } catch (NoSuchFileException e) {
-                throw new SwarmException(ErrorCode.NOT_FOUND, "the folder for the files of tasks does not have " + name, e);
+                throw new SwarmException(ErrorCode.NOT_FOUND, "the folder for the files of tasks does not have " + name,
+                        e);
             }
         });
     }
@@ -147,7 +148,9 @@ public final class DiskFolder implements Folder {
     }
 
     private List<Path> directories() throws IOException {
-        return list(root).stream().filter(path -> OWNER.matcher(owner(path)).matches() && Files.isDirectory(path)).toList();
+        return list(root).stream()
+                .filter(path -> OWNER.matcher(owner(path)).matches() && Files.isDirectory(path))
+                .toList();
     }
 
     @Override
@@ -219,7 +222,8 @@ public final class DiskFolder implements Folder {
                 var reason = String.valueOf(e.getMessage());
                 throw reason.contains("No space left") || reason.contains("quota exceeded")
                         ? MemoryCodes.diskFull()
-                        : new SwarmException(ErrorCode.UNAVAILABLE, "the folder for the files of tasks cannot be used: " + e, e);
+                        : new SwarmException(ErrorCode.UNAVAILABLE,
+                                "the folder for the files of tasks cannot be used: " + e, e);
             }
         }, false).map(Objects::requireNonNull);
     }

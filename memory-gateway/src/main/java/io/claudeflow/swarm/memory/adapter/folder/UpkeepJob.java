@@ -53,7 +53,9 @@ public final class UpkeepJob {
             }
             var _ = walk.ask(store::shrinkFiles);
         } catch (SwarmException e) {
-            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("the upkeep of the folder has failed; it is tried again");
+            LOG.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .log("the upkeep of the folder has failed; it is tried again");
         }
         var next = pause.multipliedBy(PAUSE_GROWTH);
         pause = next.compareTo(LONGEST_PAUSE) < 0 ? next : LONGEST_PAUSE;

@@ -52,7 +52,8 @@ public final class ArtifactRequests {
     private final HttpReply completed;
 
     /** @param persistent whether the memory has volumes */
-    public ArtifactRequests(Artifacts artifacts, Uploads uploads, RecordedArtifacts recorded, Supplier<Future<FileSpace>> space, TaskDirectory tasks, MemoryBackend backend,
+    public ArtifactRequests(Artifacts artifacts, Uploads uploads, RecordedArtifacts recorded,
+            Supplier<Future<FileSpace>> space, TaskDirectory tasks, MemoryBackend backend,
             boolean persistent) {
         this.artifacts = artifacts;
         this.uploads = uploads;
@@ -86,21 +87,24 @@ public final class ArtifactRequests {
                 (routing, caller, _) -> findUpload(routing, caller).map(found -> HttpReply.json(200, found)), //
                 "GET " + PIN, (routing, _, _) -> pin(routing, null), //
                 "PUT " + PIN, forHolder((routing, _, body) -> pin(routing, body.getBytes()))));
-        endpoints.put("GET " + StoredArchive.UPLOADS, (_, _, _) -> space.get().map(found -> HttpReply.json(200, found)));
+        endpoints.put("GET " + StoredArchive.UPLOADS,
+                (_, _, _) -> space.get().map(found -> HttpReply.json(200, found)));
         return endpoints;
     }
 
     /** A person who names no holder may have a command of release 0.5.0, which asks in the same way before it creates a task. */
     private Future<StoredArchive> findUpload(RoutingContext routing, Caller caller) {
         var name = run(routing).taskUid();
-        var holder = Objects.requireNonNullElse(holder(routing), caller instanceof Caller.Agent ? SpareUploads.NO_CLAIM : ANYBODY);
+        var holder = Objects.requireNonNullElse(holder(routing),
+                caller instanceof Caller.Agent ? SpareUploads.NO_CLAIM : ANYBODY);
         return holder.equals(SpareUploads.NO_CLAIM) ? uploads.find(name) : uploads.claim(name, holder);
     }
 
     private static @Nullable String holder(RoutingContext routing) {
         var holder = routing.request().getHeader(SpareUploads.CLAIM_HEADER);
         if (holder != null && !NAME.matcher(holder).matches()) {
-            throw new SwarmException(ErrorCode.INVALID, SpareUploads.CLAIM_HEADER + ": '" + holder + "' does not match " + NAME);
+            throw new SwarmException(ErrorCode.INVALID,
+                    SpareUploads.CLAIM_HEADER + ": '" + holder + "' does not match " + NAME);
         }
         return holder;
     }

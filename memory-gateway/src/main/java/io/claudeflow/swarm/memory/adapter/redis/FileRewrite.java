@@ -18,7 +18,8 @@ final class FileRewrite {
 
     static Future<Void> whereWorthwhile(Vertx vertx, StoreConfig config) {
         return Future.join(config.addresses().stream().map(address -> {
-            var redis = Redis.createClient(vertx, Login.to(address, RedisUsers.GATEWAY, config.password(), config.deadline()));
+            var redis = Redis.createClient(vertx,
+                    Login.to(address, RedisUsers.GATEWAY, config.password(), config.deadline()));
             return redis.send(Request.cmd(Command.INFO))
                     .map(String::valueOf)
                     .compose(info -> field(info, "aof_rewrite_in_progress") == 0

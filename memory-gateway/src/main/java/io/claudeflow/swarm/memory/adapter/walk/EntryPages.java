@@ -82,7 +82,9 @@ public final class EntryPages implements PartServer.Pages {
 
     private Future<Optional<Entry>> saved(EntryId id) {
         return backend.read(id)
-                .compose(found -> found.isEmpty() ? Future.succeededFuture(Optional.empty()) : files.saved(new Listed(id, found.get())));
+                .compose(found -> found.isEmpty()
+                        ? Future.succeededFuture(Optional.empty())
+                        : files.saved(new Listed(id, found.get())));
     }
 
     private PartTransfer.Page encode(List<EntryId> ids, List<Optional<Entry>> read) {

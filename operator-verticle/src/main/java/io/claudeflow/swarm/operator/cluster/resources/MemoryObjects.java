@@ -287,10 +287,14 @@ public final class MemoryObjects {
             container.addToEnv(PodParts.env(MemoryVariables.VOLATILE, "true"));
         }
         if (folder) {
-            pod.addToVolumes(new VolumeBuilder().withName("files").withNewPersistentVolumeClaim(names.files(), null).build());
+            pod.addToVolumes(
+                    new VolumeBuilder().withName("files").withNewPersistentVolumeClaim(names.files(), null).build());
             container.addToVolumeMounts(PodParts.mount("files", FOLDER))
                     .addToEnv(PodParts.env(MemoryVariables.FOLDER, FOLDER), PodParts.env(MemoryVariables.FOLDER_LIMIT,
-                            folderLimit(cluster.getSpec()).getNumericalAmount().min(BigDecimal.valueOf(Long.MAX_VALUE / 2)).toBigInteger().toString()));
+                            folderLimit(cluster.getSpec()).getNumericalAmount()
+                                    .min(BigDecimal.valueOf(Long.MAX_VALUE / 2))
+                                    .toBigInteger()
+                                    .toString()));
         }
         var artifacts = cluster.getSpec().artifacts();
         if (artifacts != null && artifacts.path() != null) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param files      whether the swarm has its claim for the files of tasks
  * @param conditions about sizes, retention and the shared volumes
  */
-public record ObservedVolumes(boolean retained, @Nullable Quantity memory, boolean files, List<ConditionState> conditions) {
+public record ObservedVolumes(boolean retained, @Nullable Quantity memory, boolean files,
+        List<ConditionState> conditions) {
     public static final ObservedVolumes NONE = new ObservedVolumes(false, null, false, List.of());
 
     public ObservedVolumes {

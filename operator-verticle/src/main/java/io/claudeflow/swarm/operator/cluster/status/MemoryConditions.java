@@ -61,8 +61,10 @@ final class MemoryConditions {
                     "size (a volume of Redis has three times its entries: with this storage there is room for a third"
                             + " of it)");
         }
-        if (!observed.volumes().files() && cluster.getSpec().artifacts() != null && cluster.getSpec().artifacts().size() != null) {
-            ignored.add("spec.artifacts.size (the swarm has no folder for the files of tasks; for more room, set spec.artifacts.path)");
+        if (!observed.volumes().files() && cluster.getSpec().artifacts() != null
+                && cluster.getSpec().artifacts().size() != null) {
+            ignored.add(
+                    "spec.artifacts.size (the swarm has no folder for the files of tasks; for more room, set spec.artifacts.path)");
         }
         if (!ignored.isEmpty()) {
             facts.add(ConditionState.no(ConditionCatalog.MEMORY_OPTIONS_READY, ConditionCatalog.NOT_AVAILABLE,

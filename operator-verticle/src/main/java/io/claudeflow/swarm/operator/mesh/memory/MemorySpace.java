@@ -38,7 +38,8 @@ final class MemorySpace {
             return Optional.empty();
         }
         var type = ConditionCatalog.FOLDER_SPACE_AVAILABLE;
-        var figures = "The files of tasks use " + size(space.usedBytes()) + " of " + size(space.limitBytes()) + " (spec.artifacts.size).";
+        var figures = "The files of tasks use " + size(space.usedBytes()) + " of " + size(space.limitBytes())
+                + " (spec.artifacts.size).";
         if (space.roomBytes() > 0) {
             return Optional.of(ConditionState.yes(type, ConditionCatalog.FOLDER_HAS_ROOM, figures));
         }
@@ -48,6 +49,8 @@ final class MemorySpace {
     }
 
     private static String size(long bytes) {
-        return bytes < GIB ? Math.ceilDiv(bytes, 1L << 20) + " MiB" : String.format(Locale.ROOT, "%.1f GiB", (double) bytes / GIB);
+        return bytes < GIB
+                ? Math.ceilDiv(bytes, 1L << 20) + " MiB"
+                : String.format(Locale.ROOT, "%.1f GiB", (double) bytes / GIB);
     }
 }

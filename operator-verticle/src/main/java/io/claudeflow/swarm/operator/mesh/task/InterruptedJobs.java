@@ -34,7 +34,8 @@ final class InterruptedJobs {
         client.resources(SwarmTask.class)
                 .inNamespace(task.getMetadata().getNamespace())
                 .withName(task.getMetadata().getName())
-                .patch(PatchContext.of(PatchType.JSON_MERGE), CANCEL.formatted(task.getMetadata().getResourceVersion()));
+                .patch(PatchContext.of(PatchType.JSON_MERGE),
+                        CANCEL.formatted(task.getMetadata().getResourceVersion()));
         return control;
     }
 

@@ -109,8 +109,9 @@ final class JobResults {
                 return Optional.of(RETRY_INTERVAL);
             }
             parts.eventRecorder()
-                    .warning(task, "ItemsNotArchived", "swarm task items can no longer list this job, because the ledger"
-                            + " needed its room, and its runs could not be archived: " + e.getMessage());
+                    .warning(task, "ItemsNotArchived",
+                            "swarm task items can no longer list this job, because the ledger"
+                                    + " needed its room, and its runs could not be archived: " + e.getMessage());
         }
         if (dropped != null) {
             job.archived = true;
@@ -152,6 +153,7 @@ final class JobResults {
 
     private HivemindReply.Runs runs(String uid, int after, boolean whole) {
         return (HivemindReply.Runs) parts.hivemind()
-                .ask(CommandTrigger.JOB_ENDED, new HivemindCommand.ReadRuns(uid, after, whole), TraceContext.unsampled());
+                .ask(CommandTrigger.JOB_ENDED, new HivemindCommand.ReadRuns(uid, after, whole),
+                        TraceContext.unsampled());
     }
 }

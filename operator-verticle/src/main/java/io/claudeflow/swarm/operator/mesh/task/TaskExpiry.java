@@ -78,8 +78,10 @@ final class TaskExpiry {
             return labels != null && labels.containsKey(JobLabel.NAME) && parts.deliveries().isOpen(task);
         } catch (ForgeException e) {
             parts.eventRecorder()
-                    .warning(task, "PullRequestUnknown", "it stays although it has expired, because its pull request may be open: "
-                            + e.getMessage() + "; to remove it: swarm task delete " + task.getMetadata().getName());
+                    .warning(task, "PullRequestUnknown",
+                            "it stays although it has expired, because its pull request may be open: "
+                                    + e.getMessage() + "; to remove it: swarm task delete "
+                                    + task.getMetadata().getName());
             return true;
         }
     }

@@ -74,7 +74,8 @@ final class TaskRerun {
         var uploads = List.copyOf(UploadUse.of(task));
         try {
             return uploads.isEmpty()
-                    || !(memory.ask(new MemoryCommand.ClaimUploads(uploads)) instanceof MemoryReply.ArtifactOwners(var gone))
+                    || !(memory.ask(
+                            new MemoryCommand.ClaimUploads(uploads)) instanceof MemoryReply.ArtifactOwners(var gone))
                     || gone.isEmpty() ? null : JobLabel.inputsGone(UploadUse.job(task));
         } catch (SwarmException e) {
             // A gateway of release 0.5.0 refuses the command, and deletes no upload that a task names.

@@ -173,7 +173,8 @@ final class TaskSender {
     private void askToCancel(SwarmTask task) {
         var uid = task.ledgerUid();
         parts.hivemind()
-                .ask(CommandTrigger.TASK_CANCELLED, new CancelTask(uid, InterruptedJobs.reason(task, parts.clock().instant())),
+                .ask(CommandTrigger.TASK_CANCELLED,
+                        new CancelTask(uid, InterruptedJobs.reason(task, parts.clock().instant())),
                         TraceContext.ofUid(uid));
         sent.put(uid, sent(task).cancelled(parts.clock().instant()));
     }

@@ -25,7 +25,8 @@ class ArtifactSweepTest {
         ledger.answers(new HivemindReply.FoundTasks(Set.of("http")));
         var resource = UploadUseTest.task("metadata: {uid: resource}\nspec: {task: echo}");
         var all = Set.of("resource", "http", "gone");
-        try (var sweep = new ArtifactSweep(_ -> MemoryReply.Usage.UNKNOWN, ledger, new UploadUse(() -> List.of(resource), InstantSource.system()),
+        try (var sweep = new ArtifactSweep(_ -> MemoryReply.Usage.UNKNOWN, ledger,
+                new UploadUse(() -> List.of(resource), InstantSource.system()),
                 () -> {})) {
             assertThrows(SwarmException.class, () -> sweep.deleted(all), "the caches are not complete yet");
             sweep.start(Thread.ofVirtual().factory());

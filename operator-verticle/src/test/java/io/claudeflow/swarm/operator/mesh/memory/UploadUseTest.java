@@ -30,7 +30,8 @@ class UploadUseTest {
 
     private static SwarmTask task(String metadata, String spec, String status) {
         return task("metadata: {uid: t, creationTimestamp: '2027-01-01T00:00:00Z', " + metadata
-                + "}\nspec: {inputs: [{upload: u}], " + spec + "}" + (status.isEmpty() ? "" : "\nstatus: {" + status + "}"));
+                + "}\nspec: {inputs: [{upload: u}], " + spec + "}"
+                + (status.isEmpty() ? "" : "\nstatus: {" + status + "}"));
     }
 
     @ParameterizedTest

@@ -50,7 +50,8 @@ class EndedJobsTest extends ReconcilerFixture {
         swarm.reconcile(reconciler, task);
         swarm.reconcile(reconciler, task);
 
-        assertEquals(List.of(new MemoryCommand.KeepWithTask(task.ledgerUid(), List.of("results/long"), false)), commands);
+        assertEquals(List.of(new MemoryCommand.KeepWithTask(task.ledgerUid(), List.of("results/long"), false)),
+                commands);
     }
 
     @Test
@@ -63,7 +64,10 @@ class EndedJobsTest extends ReconcilerFixture {
 
         var status = swarm.now(task).getStatus();
         assertEquals("42", status.result());
-        assertTrue(status.conditions().stream().anyMatch(one -> one.getMessage().contains("run the same swarm extract command")),
+        assertTrue(
+                status.conditions()
+                        .stream()
+                        .anyMatch(one -> one.getMessage().contains("run the same swarm extract command")),
                 status::toString);
         assertEquals(List.of(), swarm.ledger.received(HivemindCommand.RerunTask.class));
     }

@@ -110,7 +110,8 @@ class SwarmTaskReconcilerTest extends ReconcilerFixture {
 
         annotate(Interruption.TIME, swarm.clock.instant().toString());
         annotate(Interruption.GENERATION, "2");
-        assertTrue(swarm.reconcile(reconciler, task).getScheduleDelay().orElseThrow() >= Interruption.LIFETIME.toMillis());
+        assertTrue(
+                swarm.reconcile(reconciler, task).getScheduleDelay().orElseThrow() >= Interruption.LIFETIME.toMillis());
         swarm.pass(Interruption.LIFETIME);
         reconciled();
 

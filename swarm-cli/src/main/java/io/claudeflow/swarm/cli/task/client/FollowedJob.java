@@ -77,7 +77,8 @@ final class FollowedJob {
 
     private String suspender() {
         return Interrupted.is(task) && !own
-                ? PersonName.printable(task.map("metadata.annotations").getOrDefault(PersonName.ANNOTATION, "its owner"))
+                ? PersonName
+                        .printable(task.map("metadata.annotations").getOrDefault(PersonName.ANNOTATION, "its owner"))
                         + " has interrupted it"
                 : "somebody has set its spec.suspend";
     }

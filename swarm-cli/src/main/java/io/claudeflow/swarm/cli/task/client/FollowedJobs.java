@@ -154,7 +154,8 @@ public final class FollowedJobs implements AutoCloseable {
         said.forEach(own -> own.stream().limit(1).forEach(text::add));
         said.stream().flatMap(own -> own.stream().skip(1)).distinct().forEach(text::add);
         if (creating) {
-            text.add("swarm: the swarm does not answer, so a task may have been created that is not suspended; see: swarm task list");
+            text.add(
+                    "swarm: the swarm does not answer, so a task may have been created that is not suspended; see: swarm task list");
         }
         if (!text.isEmpty()) {
             terminal.say("\n" + String.join("\n", text));

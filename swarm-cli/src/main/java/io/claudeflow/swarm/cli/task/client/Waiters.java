@@ -23,7 +23,8 @@ final class Waiters {
     private Waiters() {}
 
     static String newKey() {
-        return PREFIX + ProcessHandle.current().pid() + "-" + Integer.toHexString(ThreadLocalRandom.current().nextInt());
+        return PREFIX + ProcessHandle.current().pid() + "-"
+                + Integer.toHexString(ThreadLocalRandom.current().nextInt());
     }
 
     static String newLease() {

@@ -43,7 +43,7 @@ public record TaskTable(Terminal terminal, UnaryOperator<String> selection, Inst
             } else {
                 var detail = detail(task, job);
                 terminal.line(line.substring(0, line.length() - UNCUT.length()) + job.outcome().verdict()
-                        // Prices that the user has set have no currency.
+                // Prices that the user has set have no currency.
                         + (job.cost().matches("[0-9.]+") ? "; cost " : "; ") + job.cost() + "; " + job.subject()
                         + (detail.isEmpty() ? "" : "; " + detail));
             }

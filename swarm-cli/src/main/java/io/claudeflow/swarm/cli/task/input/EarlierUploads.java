@@ -31,7 +31,8 @@ public record EarlierUploads(KubeObject earlier, List<String> names) {
 
     /** The same for a follow-up. */
     public void claimForFollowUp(MemoryClient memory) throws InterruptedException {
-        claim(memory, "continued", ". To build on its patch, first run: swarm task diff " + earlier.name() + " --apply");
+        claim(memory, "continued",
+                ". To build on its patch, first run: swarm task diff " + earlier.name() + " --apply");
     }
 
     private void claim(MemoryClient memory, String action, String advice) throws InterruptedException {

@@ -73,7 +73,9 @@ public final class InputOptions {
     }
 
     private static boolean hasItems(ObjectNode spec) {
-        return spec.path("subtasks").valueStream().anyMatch(subtask -> subtask.has("items") || subtask.has("itemsFrom"));
+        return spec.path("subtasks")
+                .valueStream()
+                .anyMatch(subtask -> subtask.has("items") || subtask.has("itemsFrom"));
     }
 
     /**

@@ -62,7 +62,8 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
     /** The same for a zip file. */
     public String upload(byte[] archive) throws IOException, InterruptedException {
         var name = StoredArchive.UPLOAD + Sha256.hex(new ByteArrayInputStream(archive));
-        return send(List.of(new PackedFiles.Archive(name, archive.length, new ByteArrayInputStream(archive)))).getFirst();
+        return send(List.of(new PackedFiles.Archive(name, archive.length, new ByteArrayInputStream(archive))))
+                .getFirst();
     }
 
     /** It asks for all before it sends one, so that none of those that the swarm has gives way to the others. */
@@ -102,8 +103,9 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Terminal termina
 
     private static String advice(List<Map.Entry<String, FileVersion>> files) {
         var sizes = new HashMap<String, Long>();
-        files.forEach(file -> sizes.merge(file.getKey().replaceFirst("^(([^/]*/){1,2}).*", "$1"), file.getValue().size(),
-                Long::sum));
+        files.forEach(
+                file -> sizes.merge(file.getKey().replaceFirst("^(([^/]*/){1,2}).*", "$1"), file.getValue().size(),
+                        Long::sum));
         var largest = sizes.entrySet()
                 .stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())

@@ -104,7 +104,8 @@ public final class Submission {
         request.labels.put(TablePart.LABEL, part.table());
         request.annotations = new HashMap<>(request.annotations);
         request.annotations.put(TablePart.ANNOTATION, part.place());
-        return new Submission(this, new CommandContext(Terminal.silent(), context.variables(), context.directory()), other, budget);
+        return new Submission(this, new CommandContext(Terminal.silent(), context.variables(), context.directory()),
+                other, budget);
     }
 
     /** The script or the prompt. */
@@ -234,7 +235,10 @@ public final class Submission {
             request.inputs.borrow(files, fields, runsCommands && listed.names().isEmpty(), target, context);
         }
         request.model.hintAtUnreadInput(terminal);
-        var sample = request.items.sample == null ? null : new Sample(step.path("items").size(), Objects.requireNonNullElse(request.items.sampleOf, listed.names().size()));
+        var sample = request.items.sample == null
+                ? null
+                : new Sample(step.path("items").size(),
+                        Objects.requireNonNullElse(request.items.sampleOf, listed.names().size()));
         var secret = token.map(found -> RepositoryOptions.store(found, api, swarm, terminal));
         var sources = request.repositories.fields(repositories, secret.orElse(null), parallelism);
         sources.writeTo(original == null ? fields : original.json().withObject("/spec"));

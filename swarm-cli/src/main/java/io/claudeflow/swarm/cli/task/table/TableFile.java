@@ -62,7 +62,8 @@ public record TableFile(Path path, boolean replaces) {
         var problem = isWorkbook()
                 ? WorkbookSize.problem(items, Runtime.getRuntime().maxMemory())
                 : Optional.<String>empty();
-        Usage.require(problem.isEmpty(), "--output: " + problem.orElse("") + "; a .csv or .jsonl file has no such limit");
+        Usage.require(problem.isEmpty(),
+                "--output: " + problem.orElse("") + "; a .csv or .jsonl file has no such limit");
     }
 
     /** Returns what people have corrected or confirmed in the file, if it is a workbook that {@link #write} will update. */

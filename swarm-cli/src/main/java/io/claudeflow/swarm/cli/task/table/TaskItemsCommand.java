@@ -137,7 +137,8 @@ public final class TaskItemsCommand implements Callable<Integer> {
         }
         // A retry would replace the file with all rows, in the form that the task was submitted with.
         boolean asSubmitted = explode == null && query().isEmpty();
-        RowsToCheck.summary(table, RowsToCheck.taskToRetry(table, results.runs(), name), asSubmitted ? file : null, more)
+        RowsToCheck
+                .summary(table, RowsToCheck.taskToRetry(table, results.runs(), name), asSubmitted ? file : null, more)
                 .forEach(terminal::say);
     }
 

@@ -37,7 +37,8 @@ class DuplicatesTest {
     @Test
     void theShortestNameOfEqualFilesIsTheItem() throws IOException {
         assertEquals(STORED, annotations(SameContent
-                .groups(Map.of("a copy.pdf", file(1), "b.pdf", file(1), "c.pdf", file(2), "z/b.pdf", file(1))).getFirst()));
+                .groups(Map.of("a copy.pdf", file(1), "b.pdf", file(1), "c.pdf", file(2), "z/b.pdf", file(1)))
+                .getFirst()));
     }
 
     @Test

@@ -29,7 +29,8 @@ class TaskTableTest {
                 metadata: {name: %s, uid: %1$s, namespace: a, generation: 2, creationTimestamp: '2026-01-01T12:00:00Z', %s}
                 spec: {executor: llm, %s}
                 status: {%s}
-                """.formatted(name, metadata, spec, status);
+                """
+                .formatted(name, metadata, spec, status);
         return new KubeObject(PagedList.outline(ManifestReader.parse("test", yaml).getFirst().json()));
     }
 
@@ -112,7 +113,9 @@ class TaskTableTest {
         var cancelled = part(1, "phase: Completed");
         cancelled.json().withObject("/metadata/annotations").put("swarm.claudeflow.io/table-cancelled", "true");
         var awaited = part(1, "phase: Completed");
-        awaited.json().withObject("/metadata/annotations").put("waiting.swarm.claudeflow.io/1-a", "2999-01-01T00:00:00Z");
+        awaited.json()
+                .withObject("/metadata/annotations")
+                .put("waiting.swarm.claudeflow.io/1-a", "2999-01-01T00:00:00Z");
 
         assertTrue(message(cancelled).startsWith("cancelled, 1 of 3 parts"));
         assertTrue(message(awaited).startsWith("1 of 3 parts"));

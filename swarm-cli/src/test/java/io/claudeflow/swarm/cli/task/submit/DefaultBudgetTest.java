@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 class DefaultBudgetTest {
     private static long budget(int count, String text, boolean files, String prompt, @Nullable JsonNode schema) {
-        return DefaultBudget.of(1, Collections.nCopies(count, FileVersion.of(text.getBytes(StandardCharsets.UTF_8))).stream(),
+        return DefaultBudget.of(1,
+                Collections.nCopies(count, FileVersion.of(text.getBytes(StandardCharsets.UTF_8))).stream(),
                 files, prompt, schema);
     }
 

@@ -63,7 +63,8 @@ public record UnsavedVolumes(SwarmCluster cluster, KubernetesClient client) {
         if (part == BackupPart.MEMORY && !found.isEmpty()) {
             Optional.ofNullable(client.secrets().inNamespace(names.namespace()).withName(names.memory()).get())
                     .ifPresent(found::add);
-            Optional.ofNullable(client.persistentVolumeClaims().inNamespace(names.namespace()).withName(names.files()).get())
+            Optional.ofNullable(
+                    client.persistentVolumeClaims().inNamespace(names.namespace()).withName(names.files()).get())
                     .filter(claim -> kept(claim) || claim.hasOwnerReferenceFor(cluster))
                     .ifPresent(found::add);
         }

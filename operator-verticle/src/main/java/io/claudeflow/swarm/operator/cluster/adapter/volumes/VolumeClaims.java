@@ -54,7 +54,8 @@ public final class VolumeClaims {
     private record Group(String field, String set, int pods, Quantity size, boolean exact, boolean asTemplate) {}
 
     /** @param adopting how many StatefulSets may take over {@link UnsavedVolumes}; none before a restore has ended, which may still fail */
-    private record Wanted(List<Group> groups, boolean retained, List<PersistentVolumeSpec> shared, @Nullable Quantity files, long adopting) {}
+    private record Wanted(List<Group> groups, boolean retained, List<PersistentVolumeSpec> shared,
+            @Nullable Quantity files, long adopting) {}
 
     private record Settled(Wanted wanted, ObservedVolumes volumes) {}
 
@@ -62,7 +63,9 @@ public final class VolumeClaims {
         var names = new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
         var wanted = new Wanted(groups(cluster, observed), HivemindObjects.retained(cluster),
                 cluster.getSpec().persistentVolumes(),
-                fileVolumes && MemoryObjects.wanted(cluster.getSpec()) ? MemoryObjects.folderLimit(cluster.getSpec()) : null,
+                fileVolumes && MemoryObjects.wanted(cluster.getSpec())
+                        ? MemoryObjects.folderLimit(cluster.getSpec())
+                        : null,
                 cluster.isMarkedForDeletion() || RaftBootstrap.restoring(cluster, observed)
                         ? 0
                         : observed.statefulSets().count());
@@ -232,7 +235,8 @@ public final class VolumeClaims {
         boolean files(Quantity size) {
             var claim = get(names.files());
             if (claim == null && !cluster.isMarkedForDeletion()) {
-                var desired = new PersistentVolumeClaimBuilder(ClusterObjects.claim(cluster, Labels.MEMORY_GATEWAY, size))
+                var desired = new PersistentVolumeClaimBuilder(
+                        ClusterObjects.claim(cluster, Labels.MEMORY_GATEWAY, size))
                         .editMetadata()
                         .withName(names.files())
                         .withNamespace(names.namespace())
@@ -244,7 +248,8 @@ public final class VolumeClaims {
                         .build();
                 claim = client.resource(desired).create();
             }
-            if (claim == null || claim.isMarkedForDeletion() || !claim.hasOwnerReferenceFor(cluster) && !UnsavedVolumes.kept(claim)) {
+            if (claim == null || claim.isMarkedForDeletion()
+                    || !claim.hasOwnerReferenceFor(cluster) && !UnsavedVolumes.kept(claim)) {
                 pending = true;
                 return false;
             }

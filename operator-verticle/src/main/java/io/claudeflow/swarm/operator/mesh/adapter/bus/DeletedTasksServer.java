@@ -29,7 +29,9 @@ public final class DeletedTasksServer {
     }
 
     public Future<Void> listen() {
-        return bus.serve(DeletedTasks.CHANNEL, (request, _) -> answer(request, uids -> new DeletedTasks(sweep.deleted(uids))))
+        return bus
+                .serve(DeletedTasks.CHANNEL,
+                        (request, _) -> answer(request, uids -> new DeletedTasks(sweep.deleted(uids))))
                 .onSuccess(registrations::add)
                 .compose(_ -> bus.serve(SpareUploads.CHANNEL, (request, _) -> answer(request, sweep::spare)))
                 .onSuccess(registrations::add)
