@@ -10,11 +10,13 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.memory.adapter.bus.TaskStores;
 import io.claudeflow.swarm.memory.artifact.Artifacts;
+import io.claudeflow.swarm.memory.entry.Change;
 import io.claudeflow.swarm.memory.entry.Condition;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Listed;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.entry.Stored;
+import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.port.TaskDirectory;
 import io.claudeflow.swarm.memory.store.Batches;
 import io.claudeflow.swarm.memory.taskdata.Logs;
@@ -24,6 +26,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.claudeflow.swarm.mesh.memory.StoredText;
+import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import java.nio.file.Path;
@@ -157,7 +160,7 @@ abstract class TwoGatewaysContract {
         clockOffset = Duration.ZERO;
         deleted.clear();
         operatorDown = false;
-        for (var namespace : List.of("user", "results", Artifacts.NAMESPACE, Logs.NAMESPACE, Results.OWNERS)) {
+        for (var namespace : List.of("user", "results", Artifacts.NAMESPACE, Logs.NAMESPACE, Results.OWNERS, TaskData.CONVERSATIONS)) {
             var all = list(namespace, "");
             one.ask(_ -> Batches.run(all, entry -> one.open.cache.delete(entry.id(), entry.stored().version())));
         }
@@ -212,6 +215,25 @@ abstract class TwoGatewaysContract {
         assertEquals(stored, list(Artifacts.NAMESPACE, "parts/").size());
         deleted.addAll(one.ask(data -> data.artifacts().owners()));
         other.upload("next", 3);
+    }
+
+    @Test
+    void theConversationsOfCompletedItemsGiveWayAndOthersStay() {
+        var needed = conversation("live/task", TaskData.CONVERSATION_TYPE);
+        var items = IntStream.range(0, 100)
+                .mapToObj(item -> conversation("live/item-" + item, TaskData.ITEM_CONVERSATION_TYPE))
+                .toList();
+
+        assertFalse(other.version(items.getFirst()).isPresent());
+        assertTrue(other.version(items.getLast()).isPresent());
+        assertTrue(other.version(needed).isPresent());
+    }
+
+    private EntryId conversation(String key, String type) {
+        var id = new EntryId(TaskData.CONVERSATIONS, key);
+        one.ask(data -> data.results()
+                .put(AGENT, "live", id, new Change(_ -> new Value("text/plain", PART), type, null, null, null, 0, null, null)));
+        return id;
     }
 
     @Test

@@ -86,6 +86,12 @@ public final class ItemRun {
         return LateRows.include(assign);
     }
 
+    /** Whether it is a document or a row of {@code swarm extract}. */
+    public boolean isOfExtract() {
+        var reuse = settings.reuse();
+        return isItem() && reuse != null && reuse.startsWith(ItemSettings.EXTRACT_PREFIX);
+    }
+
     public boolean reuses() {
         return isItem() && settings.reuse() != null;
     }

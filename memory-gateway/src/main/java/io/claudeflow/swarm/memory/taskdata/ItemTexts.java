@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Stores the texts of items, which belong to no task and are the first data to go when room is needed. A script has the token of its agent, so the
+ * Stores the texts of items, which belong to no task and give way when room is needed. A script has the token of its agent, so the
  * first text for a content stays until it expires, and no agent may read it.
  */
 public final class ItemTexts {
@@ -58,6 +58,6 @@ public final class ItemTexts {
 
     /** Deletes the oldest texts until so many bytes are freed, or none is left. Completes with the freed bytes. */
     Future<Long> evict(long bytes) {
-        return entries.deleteOldest(new TaskEntries.Range(StoredText.NAMESPACE, "", TaskEntries.ACCOUNT), bytes);
+        return entries.deleteOldest(new TaskEntries.Range(StoredText.NAMESPACE, "", TaskEntries.ACCOUNT), _ -> true, bytes);
     }
 }

@@ -90,7 +90,7 @@ public final class Logs implements DataKind {
 
     /** Deletes the oldest logs until so many bytes are freed, or none is left. Completes with the freed bytes. */
     Future<Long> evict(long bytes) {
-        return entries.deleteOldest(index(), bytes);
+        return entries.deleteOldest(index(), _ -> true, bytes);
     }
 
     @Override

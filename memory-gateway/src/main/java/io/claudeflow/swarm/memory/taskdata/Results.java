@@ -29,9 +29,10 @@ import java.util.Set;
  * the namespace {@value #OWNERS}.
  *
  * <p>A writer records the owner and then writes the value. The sweep reads the value's version, then its owners, and deletes only that
-whichever gateway writes it.
+ * version. So a value that gains an owner meanwhile stays, whichever gateway writes it.
  *
- * <p>Owners and values expire after a week. Those of a job do not expire, and the sweep deletes them after their task.
+ * <p>Owners and values expire after a week. Those of a job do not expire, and the sweep deletes them after their task. The conversations of a
+ * table's completed items have no owner, because they give way in any case.
  */
 public final class Results implements DataKind {
     public static final String OWNERS = "swarm.owners";
@@ -78,6 +79,10 @@ public final class Results implements DataKind {
                 List.of(TaskEntries.writerTag(caller)), null, 0,
                 change.compression(), change.encryption()).on(null, TaskEntries.ACCOUNT, now);
         checkKey(id, wanted.value());
+        if (id.namespace().equals(TaskData.CONVERSATIONS) && isOfItem(wanted)) {
+            return room.write(wanted.value().size(),
+                    () -> entries.update(id, before -> before == null ? wanted : rewritten(caller, id, before, wanted)));
+        }
         var owner = new EntryId(OWNERS, id + "/" + taskUid);
         return room.write(wanted.value().size(),
                 () -> entries
@@ -87,6 +92,16 @@ public final class Results implements DataKind {
                                         : OWNERSHIP.on(null, TaskEntries.ACCOUNT, now))
                         .compose(_ -> entries.update(id,
                                 before -> before == null ? wanted : rewritten(caller, id, before, wanted))));
+    }
+
+    private static boolean isOfItem(Entry conversation) {
+        return TaskData.ITEM_CONVERSATION_TYPE.equals(conversation.labels().type());
+    }
+
+    /** Deletes the oldest conversations of completed items until so many bytes are freed, or none is left. Completes with the freed bytes. */
+    Future<Long> evictItemConversations(long bytes) {
+        return entries.deleteOldest(new TaskEntries.Range(TaskData.CONVERSATIONS, "", TaskEntries.ACCOUNT),
+                listed -> isOfItem(listed.stored().entry()), bytes);
     }
 
     /** Makes a value last until the task is deleted, and completes with it. Empty: it is gone, or is no data of tasks. */

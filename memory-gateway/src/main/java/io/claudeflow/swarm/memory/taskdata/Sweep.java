@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Deletes tasks' data. Artifacts, logs and the results of jobs go soon after their task. Other results and conversations of deleted tasks stay for
- * their week unless the room is needed. After them go the uploads that nobody needs, the oldest texts of items, and the oldest logs. Nothing else of a
+ * their week unless the room is needed. After them go the uploads that nobody needs, the oldest conversations and texts of items, and the oldest logs. Nothing else of a
  * task that exists is ever deleted.
  */
 public final class Sweep implements Room.Reclaimer {
@@ -56,20 +56,20 @@ public final class Sweep implements Room.Reclaimer {
         return round;
     }
 
-    /** Results of deleted tasks, spare uploads and texts of items go from three quarters of the limit on, so that they never cause the warning at 80 %. */
+    /** Results of deleted tasks, spare uploads, and the conversations and texts of items go from three quarters of the limit on, so that they never cause the warning at 80 %. */
     private Future<?> relieve(MemoryReply.Usage usage) {
         long wanted = usage.taskLimitBytes() / 4;
         if (usage.taskRoomBytes() >= wanted) {
             return Future.succeededFuture();
         }
-        return free(usage, wanted, List.of(bytes -> resume(results, bytes), this::evictUploads, texts::evict))
+        return free(usage, wanted, List.of(bytes -> resume(results, bytes), this::evictUploads, results::evictItemConversations, texts::evict))
                 .compose(after -> reclaim(after, 0));
     }
 
     @Override
     public Future<MemoryReply.Usage> reclaim(MemoryReply.Usage usage, long bytes) {
         return free(usage, bytes, List.of(_ -> artifacts.dropAbandoned(), wanted -> dropDeleted(artifacts, wanted),
-                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), this::evictUploads,
+                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), this::evictUploads, results::evictItemConversations,
                 texts::evict,
                 logs::evict));
     }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the entries that hold tasks' data. They bypass the cache and the agents' quotas. */
@@ -135,10 +136,10 @@ public final class TaskEntries {
     }
 
     /** Deletes the oldest entries until so many bytes are freed, or none is left. Completes with the freed bytes. */
-    Future<Long> deleteOldest(Range range, long bytes) {
+    Future<Long> deleteOldest(Range range, Predicate<Listed> expendable, long bytes) {
         var oldest = new PriorityQueue<>(OLDEST_FIRST.reversed());
         return scan(range, "", page -> {
-            oldest.addAll(page);
+            page.stream().filter(expendable).forEach(oldest::add);
             while (oldest.size() > MAX_EVICTIONS) {
                 oldest.remove();
             }
@@ -152,7 +153,7 @@ public final class TaskEntries {
             boolean more = count == MAX_EVICTIONS;
             return delete(sorted.subList(0, count))
                     .compose(freed -> more
-                            ? deleteOldest(range, bytes - freed).map(rest -> freed + rest)
+                            ? deleteOldest(range, expendable, bytes - freed).map(rest -> freed + rest)
                             : Future.succeededFuture(freed));
         });
     }

@@ -41,9 +41,9 @@ public final class MemoryEntries implements SharedEntries {
     }
 
     @Override
-    public Future<Void> archive(String taskUid, String key, String text) {
+    public Future<Void> archive(String taskUid, String key, String type, String text) {
         return memory
-                .whileBusy(() -> memory.putTaskData(taskUid, path(key), "conversation", Buffer.buffer(text), DEADLINE)
+                .whileBusy(() -> memory.putTaskData(taskUid, path(key), type, Buffer.buffer(text), DEADLINE)
                         .compose(MemoryClient.Reply::content))
                 .mapEmpty();
     }

@@ -35,6 +35,7 @@ import io.claudeflow.swarm.taskjson.conversation.Entry;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import io.claudeflow.swarm.taskjson.conversation.Transcript;
 import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -356,8 +357,11 @@ final class LlmRun implements StepRun {
         }
         var json = Json.write(new ConversationPart.Archived(key.taskUid(), request.task(), key.path(), key.attempt(),
                 Instant.now(), last));
+        var type = ended.end() == StepOutcome.End.SUCCEEDED && files.items().isOfExtract()
+                ? TaskData.ITEM_CONVERSATION_TYPE
+                : TaskData.CONVERSATION_TYPE;
         return parts.entries()
-                .archive(key.taskUid(), ConversationPart.archiveKey(key), json)
+                .archive(key.taskUid(), ConversationPart.archiveKey(key), type, json)
                 .onSuccess(_ -> listener.output().stored(DataPiece.Kind.CONVERSATION, json));
     }
 

@@ -12,5 +12,5 @@ public interface SharedEntries {
     Future<String> list(String namespace);
 
     /** Writes an entry that expires together with the long results. */
-    Future<Void> archive(String taskUid, String key, String text);
+    Future<Void> archive(String taskUid, String key, String type, String text);
 }

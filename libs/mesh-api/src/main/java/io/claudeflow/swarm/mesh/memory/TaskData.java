@@ -13,6 +13,10 @@ public final class TaskData {
     public static final String WARNING_HEADER = "Swarm-Warning";
     /** The namespace of archived conversations. */
     public static final String CONVERSATIONS = "conversations";
+    /** The type of an archived conversation. */
+    public static final String CONVERSATION_TYPE = "conversation";
+    /** The type of the conversation of an item that {@code swarm extract} has completed. Nothing needs it, so it gives way when the memory needs room. */
+    public static final String ITEM_CONVERSATION_TYPE = "item-conversation";
     /** How long results, conversations and logs are kept after their last write. */
     public static final Duration RETENTION = Duration.ofDays(7);
 

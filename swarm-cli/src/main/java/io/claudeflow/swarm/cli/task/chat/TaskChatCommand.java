@@ -53,7 +53,7 @@ public final class TaskChatCommand implements Callable<Integer> {
                         context.terminal()
                                 .say("swarm: " + (recorded - state.conversations().size()) + " of the task's "
                                         + recorded
-                                        + " conversations are gone: the shared memory keeps them for a week");
+                                        + " conversations are gone: the shared memory keeps them for a week, and those of a table only while it has room");
                     }
                     printer.usage(state.task().path("usage"));
                     return ExitCode.OK;
