@@ -21,7 +21,7 @@ public final class JobLabel {
     public static Optional<String> of(Map<String, String> labels, String generateName, boolean prompt, String reuse) {
         return Optional.ofNullable(labels.get(NAME)).or(() -> switch (prompt ? generateName : "") {
             case "fix-" -> Optional.of(FIX);
-            case "extract-", "sample-" -> Optional.of(EXTRACT).filter(_ -> reuse.matches("extract-[0-9a-f]{16}"));
+            case "extract-", "sample-" -> Optional.of(EXTRACT).filter(kind -> reuse.matches("extract-[0-9a-f]{16}"));
             default -> Optional.empty();
         });
     }
