@@ -368,7 +368,7 @@ def programs() -> None:
         send("tools/call", {"name": "fix", "arguments": {"check": CHECK, "apply": True}}, id=2)
         until("a call", lambda: Provider.held)
         send("notifications/cancelled", {"requestId": 2})
-        name = re.findall(r"swarmtask/(\S+) is suspended", answer())[0]
+        name = re.findall(r"mcp-fix-[a-z0-9]+", answer())[0]
         assert task(name)["spec"]["suspend"]
         Provider.gate.set()
         send("tools/call", {"name": "fix", "arguments": {"check": CHECK, "apply": True}}, id=3)
