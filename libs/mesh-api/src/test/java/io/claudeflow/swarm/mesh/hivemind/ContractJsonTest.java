@@ -55,7 +55,8 @@ class ContractJsonTest {
                 new HivemindCommand.ReadPlacement("t"), new HivemindCommand.CheckHolder("t", "a"),
                 new HivemindCommand.CheckLogWriter("t", "a"),
                 new HivemindCommand.ReadArtifacts("t", Set.of("a")),
-                new HivemindCommand.FindTasks(Set.of("t")),
+                new HivemindCommand.FindTasks(Set.of("t")), new HivemindCommand.FindUploadsInUse(Set.of("sha256:0f")),
+                new HivemindCommand.ReadRuns("t", 3, true),
                 new HivemindCommand.AckTasks(List.of(new HivemindCommand.AckTasks.Ack("t", 9))),
                 new HivemindCommand.DrainSwarm(Duration.ofSeconds(30), "deleted"),
                 new HivemindCommand.SetMembership(3, 7),
@@ -106,6 +107,7 @@ class ContractJsonTest {
                 new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2),
                 new HivemindReply.CallQueued(), new HivemindReply.Evidence("fails", "ok", "it passed"),
                 new HivemindReply.FoundTasks(Set.of("t")),
+                new HivemindReply.Runs(List.of("each"), "{}", List.of("results/0f"), 3, true),
                 new HivemindReply.Artifacts(
                         List.of(new HivemindReply.Artifacts.Archive("a",
                                 new DataPiece(DataPiece.Kind.ARTIFACTS, "sub/a", 1, "0f", 9))),
