@@ -23,7 +23,7 @@ import io.claudeflow.swarm.memory.adapter.encoding.Keyring;
 import io.claudeflow.swarm.memory.adapter.encoding.Rotation;
 import io.claudeflow.swarm.memory.adapter.etcd.EtcdStore;
 import io.claudeflow.swarm.memory.adapter.folder.DiskFolder;
-import io.claudeflow.swarm.memory.adapter.folder.UpkeepJob;
+import io.claudeflow.swarm.memory.adapter.folder.MaintenanceJob;
 import io.claudeflow.swarm.memory.adapter.hazelcast.HazelcastStore;
 import io.claudeflow.swarm.memory.adapter.http.ArtifactRequests;
 import io.claudeflow.swarm.memory.adapter.http.HttpApiServer;
@@ -38,7 +38,7 @@ import io.claudeflow.swarm.memory.adapter.walk.EntryPages;
 import io.claudeflow.swarm.memory.adapter.walk.UsageSurvey;
 import io.claudeflow.swarm.memory.artifact.BucketFolders;
 import io.claudeflow.swarm.memory.artifact.FolderRoom;
-import io.claudeflow.swarm.memory.artifact.FolderUpkeep;
+import io.claudeflow.swarm.memory.artifact.FolderMaintenance;
 import io.claudeflow.swarm.memory.artifact.SavedFiles;
 import io.claudeflow.swarm.memory.cache.NearCache;
 import io.claudeflow.swarm.memory.knowledge.Findings;
@@ -148,8 +148,8 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
                 .step("survey", survey::start, _ -> survey.stop())
                 .step("rotation", rotation::start, _ -> rotation.stop());
         if (folder != null) {
-            var upkeep = new UpkeepJob(context, backend, new FolderUpkeep(memory, folder, clock));
-            steps.step("folder", upkeep::start, _ -> upkeep.stop());
+            var maintenance = new MaintenanceJob(context, backend, new FolderMaintenance(memory, folder, clock));
+            steps.step("folder", maintenance::start, _ -> maintenance.stop());
         }
     }
 

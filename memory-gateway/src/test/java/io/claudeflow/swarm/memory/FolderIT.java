@@ -12,7 +12,7 @@ import io.claudeflow.swarm.memory.adapter.folder.DiskFolder;
 import io.claudeflow.swarm.memory.adapter.walk.EntryPages;
 import io.claudeflow.swarm.memory.artifact.Artifacts;
 import io.claudeflow.swarm.memory.artifact.FolderRoom;
-import io.claudeflow.swarm.memory.artifact.FolderUpkeep;
+import io.claudeflow.swarm.memory.artifact.FolderMaintenance;
 import io.claudeflow.swarm.memory.artifact.SavedFiles;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.port.TaskDirectory;
@@ -183,7 +183,7 @@ class FolderIT {
             Files.write(Files.createDirectory(swarm.files.resolve("old")).resolve("task_1_0"), content(0));
 
             swarm.store(swarm.withFolder, "new", 1);
-            swarm.open.ask(() -> new FolderUpkeep(swarm.open.memory, swarm.room, CLOCK).move(Long.MAX_VALUE));
+            swarm.open.ask(() -> new FolderMaintenance(swarm.open.memory, swarm.room, CLOCK).move(Long.MAX_VALUE));
             swarm.open.ask(swarm.open.cache::shrinkFiles);
 
             assertEquals(31, swarm.names().size());
@@ -205,11 +205,11 @@ class FolderIT {
             Files.writeString(swarm.files.resolve("sha256_ab/.unfinished"), "");
             Files.writeString(Files.createDirectory(swarm.files.resolve("lost")).resolve("task_1_0"), "");
 
-            swarm.open.ask(new FolderUpkeep(swarm.open.memory, swarm.room, CLOCK)::dropOrphans);
+            swarm.open.ask(new FolderMaintenance(swarm.open.memory, swarm.room, CLOCK)::dropOrphans);
             assertEquals(3, swarm.names().size());
 
             var later = InstantSource.offset(CLOCK, Duration.ofHours(1));
-            swarm.open.ask(new FolderUpkeep(swarm.open.memory, swarm.room, later)::dropOrphans);
+            swarm.open.ask(new FolderMaintenance(swarm.open.memory, swarm.room, later)::dropOrphans);
             assertEquals(List.of("sha256_ab/task_1_0"), swarm.names());
         }
     }

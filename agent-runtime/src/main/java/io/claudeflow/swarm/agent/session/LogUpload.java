@@ -7,6 +7,8 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.LogBuffer;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.agent.workspace.LateRows;
+import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.List;
@@ -23,21 +25,19 @@ final class LogUpload {
     private final StepKey attempt;
     private final LogBuffer buffer;
     private final @Nullable LogStore store;
+    /** The log is stored once, at the end of an attempt that has not succeeded. */
     private final boolean onlyOnFailure;
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private Future<?> sending = Future.succeededFuture();
     private long timer = -1;
     private boolean ended;
 
-    /**
-     * @param store null: the swarm has no shared memory
-     * @param onlyOnFailure the log is stored once, at the end of an attempt that has not succeeded
-     */
-    LogUpload(Context context, StepKey attempt, LogBuffer buffer, @Nullable LogStore store, boolean onlyOnFailure) {
-        this.onlyOnFailure = onlyOnFailure;
+    /** @param store null: the swarm has no shared memory */
+    LogUpload(Context context, StepKey attempt, String agent, Assign assign, @Nullable LogStore store) {
+        this.onlyOnFailure = LateRows.include(assign);
         this.context = context;
         this.attempt = attempt;
-        this.buffer = buffer;
+        this.buffer = new LogBuffer(agent, assign.getLabel());
         this.store = store;
     }
 

@@ -96,8 +96,7 @@ final class RunningStep implements ScriptCalls {
         this.activity = LastActivity.of(Frames.duration(assign.getHeartbeatTimeoutMillis()));
         this.reports = new StepReports(context, step,
                 new StepLog(context, assign.getLabel(), assign.getName(), step.getAttempt()),
-                new LogUpload(context, key, new LogBuffer(agent, assign.getLabel()), tools.logs(),
-                        LateRows.include(assign)),
+                new LogUpload(context, key, agent, assign, tools.logs()),
                 assign.getLastPercent(), out);
         this.output = reports.output();
         this.checkpoints = new StepCheckpoints(context, assign, folders(tools, assign), out, output, counts);

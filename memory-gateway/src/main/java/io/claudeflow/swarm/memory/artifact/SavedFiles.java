@@ -48,7 +48,7 @@ public record SavedFiles(@Nullable FolderRoom room) {
                                 : Future.failedFuture(cause));
     }
 
-    /** Restores an entry unless the memory has it. A compressed part goes into the memory, from where {@link FolderUpkeep} moves it. */
+    /** Restores an entry unless the memory has it. A compressed part goes into the memory, from where {@link FolderMaintenance} moves it. */
     public Future<?> restore(EntryStore store, EntryId id, Entry entry) {
         var folder = room;
         var part = new Listed(id, new Stored(entry, EntryStore.NONE, 0));

@@ -67,9 +67,9 @@ class PureFeaturesTest {
             new Acting("operator\\.mesh\\.job\\.JobLogs.*", Set.of(Means.KUBERNETES, Means.LOG),
                     "a part of the tasks' reconciler that reads a pod's log, and goes on if it cannot save it"),
             new Acting(
-                    "operator\\.mesh\\.(schedule\\.(Schedules|ScheduledRun)|task\\.(TaskExpiry|TaskSender|TaskDelivery)).*",
+                    "operator\\.mesh\\.(schedule\\.(Schedules|ScheduledRun)|task\\.(TaskExpiry|InterruptedJobs|TaskSender|TaskDelivery)).*",
                     Set.of(Means.KUBERNETES),
-                    "parts of the tasks' reconciler that create, submit and delete SwarmTasks"),
+                    "parts of the tasks' reconciler that create, submit, cancel and delete SwarmTasks"),
             new Acting(
                     "operator\\.mesh\\.template\\.(TemplateRun|Runs|RepositoryRuns|IssuePoll|IssueRuns|WatchedRepository|ReviewPoll|ReviewRun|OpenPullRequests).*",
                     Set.of(Means.KUBERNETES, Means.JSON, Means.LOG),

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.memory.adapter.bus;
 
 import io.claudeflow.swarm.memory.artifact.Artifacts;
 import io.claudeflow.swarm.memory.artifact.FolderRoom;
-import io.claudeflow.swarm.memory.artifact.FolderUpkeep;
+import io.claudeflow.swarm.memory.artifact.FolderMaintenance;
 import io.claudeflow.swarm.memory.artifact.RecordedArtifacts;
 import io.claudeflow.swarm.memory.artifact.UploadEviction;
 import io.claudeflow.swarm.memory.artifact.Uploads;
@@ -48,8 +48,8 @@ public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts
             room.reclaimWith(sweep);
         } else {
             // Parts that are still in the memory move before anything is deleted.
-            var upkeep = new FolderUpkeep(memory, folder, clock);
-            room.reclaimWith((usage, bytes) -> upkeep.move(bytes - usage.taskRoomBytes() + SPARE_BYTES)
+            var maintenance = new FolderMaintenance(memory, folder, clock);
+            room.reclaimWith((usage, bytes) -> maintenance.move(bytes - usage.taskRoomBytes() + SPARE_BYTES)
                     .transform(_ -> store.compact())
                     .compose(_ -> store.exactUsage())
                     .compose(after -> sweep.reclaim(after, bytes)));

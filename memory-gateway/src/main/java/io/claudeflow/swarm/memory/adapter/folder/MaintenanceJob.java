@@ -3,7 +3,7 @@ package io.claudeflow.swarm.memory.adapter.folder;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.adapter.walk.EntryWalk;
 import io.claudeflow.swarm.memory.adapter.walk.RepeatedJob;
-import io.claudeflow.swarm.memory.artifact.FolderUpkeep;
+import io.claudeflow.swarm.memory.artifact.FolderMaintenance;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -11,9 +11,9 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the upkeep of the folder when the gateway starts, and then at growing intervals. */
-public final class UpkeepJob {
-    private static final Logger LOG = LoggerFactory.getLogger(UpkeepJob.class);
+/** Runs the maintenance of the folder when the gateway starts, and then at growing intervals. */
+public final class MaintenanceJob {
+    private static final Logger LOG = LoggerFactory.getLogger(MaintenanceJob.class);
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
     private static final int PAUSE_GROWTH = 4;
@@ -21,18 +21,18 @@ public final class UpkeepJob {
     private final RepeatedJob job = new RepeatedJob();
     private final EntryWalk walk;
     private final EntryStore store;
-    private final FolderUpkeep upkeep;
+    private final FolderMaintenance maintenance;
     private Duration pause = SHORTEST_PAUSE;
 
-    /** @param context on which the store and the upkeep are called */
-    public UpkeepJob(Context context, EntryStore store, FolderUpkeep upkeep) {
+    /** @param context on which the store and the maintenance are called */
+    public MaintenanceJob(Context context, EntryStore store, FolderMaintenance maintenance) {
         walk = new EntryWalk(context, store);
         this.store = store;
-        this.upkeep = upkeep;
+        this.maintenance = maintenance;
     }
 
     public Future<Void> start() {
-        job.start("folder-upkeep", this::round);
+        job.start("folder-maintenance", this::round);
         return Future.succeededFuture();
     }
 
@@ -45,8 +45,8 @@ public final class UpkeepJob {
             return SHORTEST_PAUSE;
         }
         try {
-            var _ = walk.ask(upkeep::dropOrphans);
-            long moved = walk.ask(() -> upkeep.move(Long.MAX_VALUE));
+            var _ = walk.ask(maintenance::dropOrphans);
+            long moved = walk.ask(() -> maintenance.move(Long.MAX_VALUE));
             if (moved > 0) {
                 LOG.atInfo().addKeyValue("bytes", moved).log("files of tasks were moved from the memory to the folder");
                 pause = SHORTEST_PAUSE;
@@ -55,7 +55,7 @@ public final class UpkeepJob {
         } catch (SwarmException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
-                    .log("the upkeep of the folder has failed; it is tried again");
+                    .log("the maintenance of the folder has failed; it is tried again");
         }
         var next = pause.multipliedBy(PAUSE_GROWTH);
         pause = next.compareTo(LONGEST_PAUSE) < 0 ? next : LONGEST_PAUSE;

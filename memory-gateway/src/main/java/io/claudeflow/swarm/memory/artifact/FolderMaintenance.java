@@ -19,7 +19,7 @@ import java.util.stream.Gatherers;
  * Moves parts from the memory to the folder, and deletes files that no entry refers to. Both can be interrupted at any moment, and several
  * gateways can do them at once. Used on the memory's context.
  */
-public final class FolderUpkeep {
+public final class FolderMaintenance {
     /** A file is written before its entry, so a younger one may still get it. */
     private static final Duration ENTRY_TIMEOUT = Duration.ofMinutes(1);
     private static final int PARALLEL_MOVES = 4;
@@ -29,7 +29,7 @@ public final class FolderUpkeep {
     private final FolderRoom room;
     private final InstantSource clock;
 
-    public FolderUpkeep(Memory memory, FolderRoom room, InstantSource clock) {
+    public FolderMaintenance(Memory memory, FolderRoom room, InstantSource clock) {
         this.memory = memory;
         this.entries = new ArtifactEntries(memory);
         this.room = room;
