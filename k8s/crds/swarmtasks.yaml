@@ -143,8 +143,8 @@ spec:
                   rerun.number. Default false.
                 type: boolean
                 x-kubernetes-validations:
-                - message: "cancel cannot be taken back; when the task has ended,\
-                    \ remove it and raise rerun.number, as swarm task retry does"
+                - message: cancel cannot be taken back; when the task has ended, remove
+                    it and raise rerun.number, as swarm task retry does
                   rule: self || !oldSelf
               checkpoint:
                 description: 'Checkpoints of a running attempt. Default with resume:

@@ -160,7 +160,8 @@ abstract class TwoGatewaysContract {
         clockOffset = Duration.ZERO;
         deleted.clear();
         operatorDown = false;
-        for (var namespace : List.of("user", "results", Artifacts.NAMESPACE, Logs.NAMESPACE, Results.OWNERS, TaskData.CONVERSATIONS)) {
+        for (var namespace : List.of("user", "results", Artifacts.NAMESPACE, Logs.NAMESPACE, Results.OWNERS,
+                TaskData.CONVERSATIONS)) {
             var all = list(namespace, "");
             one.ask(_ -> Batches.run(all, entry -> one.open.cache.delete(entry.id(), entry.stored().version())));
         }
@@ -232,7 +233,8 @@ abstract class TwoGatewaysContract {
     private EntryId conversation(String key, String type) {
         var id = new EntryId(TaskData.CONVERSATIONS, key);
         one.ask(data -> data.results()
-                .put(AGENT, "live", id, new Change(_ -> new Value("text/plain", PART), type, null, null, null, 0, null, null)));
+                .put(AGENT, "live", id,
+                        new Change(_ -> new Value("text/plain", PART), type, null, null, null, 0, null, null)));
         return id;
     }
 

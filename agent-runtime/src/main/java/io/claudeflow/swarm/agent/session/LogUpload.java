@@ -2,13 +2,13 @@ package io.claudeflow.swarm.agent.session;
 
 import io.claudeflow.swarm.agent.output.LogStore;
 import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.agent.workspace.LateRows;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.LogBuffer;
+import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.agent.workspace.LateRows;
-import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.List;

@@ -58,6 +58,7 @@ public final class ItemTexts {
 
     /** Deletes the oldest texts until so many bytes are freed, or none is left. Completes with the freed bytes. */
     Future<Long> evict(long bytes) {
-        return entries.deleteOldest(new TaskEntries.Range(StoredText.NAMESPACE, "", TaskEntries.ACCOUNT), _ -> true, bytes);
+        return entries.deleteOldest(new TaskEntries.Range(StoredText.NAMESPACE, "", TaskEntries.ACCOUNT), _ -> true,
+                bytes);
     }
 }

@@ -81,7 +81,8 @@ public final class Results implements DataKind {
         checkKey(id, wanted.value());
         if (id.namespace().equals(TaskData.CONVERSATIONS) && isOfItem(wanted)) {
             return room.write(wanted.value().size(),
-                    () -> entries.update(id, before -> before == null ? wanted : rewritten(caller, id, before, wanted)));
+                    () -> entries.update(id,
+                            before -> before == null ? wanted : rewritten(caller, id, before, wanted)));
         }
         var owner = new EntryId(OWNERS, id + "/" + taskUid);
         return room.write(wanted.value().size(),

@@ -62,14 +62,17 @@ public final class Sweep implements Room.Reclaimer {
         if (usage.taskRoomBytes() >= wanted) {
             return Future.succeededFuture();
         }
-        return free(usage, wanted, List.of(bytes -> resume(results, bytes), this::evictUploads, results::evictItemConversations, texts::evict))
+        return free(usage, wanted,
+                List.of(bytes -> resume(results, bytes), this::evictUploads, results::evictItemConversations,
+                        texts::evict))
                 .compose(after -> reclaim(after, 0));
     }
 
     @Override
     public Future<MemoryReply.Usage> reclaim(MemoryReply.Usage usage, long bytes) {
         return free(usage, bytes, List.of(_ -> artifacts.dropAbandoned(), wanted -> dropDeleted(artifacts, wanted),
-                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), this::evictUploads, results::evictItemConversations,
+                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), this::evictUploads,
+                results::evictItemConversations,
                 texts::evict,
                 logs::evict));
     }

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.memory.adapter.bus;
 
 import io.claudeflow.swarm.memory.artifact.Artifacts;
-import io.claudeflow.swarm.memory.artifact.FolderRoom;
 import io.claudeflow.swarm.memory.artifact.FolderMaintenance;
+import io.claudeflow.swarm.memory.artifact.FolderRoom;
 import io.claudeflow.swarm.memory.artifact.RecordedArtifacts;
 import io.claudeflow.swarm.memory.artifact.UploadEviction;
 import io.claudeflow.swarm.memory.artifact.Uploads;

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.operator.shared.condition;
 
-import static io.claudeflow.swarm.operator.shared.condition.ConditionMeanings.row;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.ACCEPTED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.AGENT;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.AGENTS_READY;
@@ -128,6 +127,7 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAI
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAITING_FOR_MEMORY;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAITING_FOR_MODEL_GATEWAY;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAITING_FOR_NEURAL;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionMeanings.row;
 
 import io.claudeflow.swarm.operator.shared.condition.ConditionMeanings.Entry;
 import java.util.List;

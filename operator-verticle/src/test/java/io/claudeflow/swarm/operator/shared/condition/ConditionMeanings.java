@@ -233,7 +233,8 @@ final class ConditionMeanings {
                     "The memory refused the entry because it is full or the key has another owner; its error is in the"
                             + " message."),
             row(MEMORY, READY, "False", EXPIRED, "Its ttl has expired."),
-            row(MEMORY, EXPIRED, "True", EXPIRED, "Its ttl is over; it is written again when the spec changes."))).toList();
+            row(MEMORY, EXPIRED, "True", EXPIRED, "Its ttl is over; it is written again when the spec changes.")))
+            .toList();
 
     private ConditionMeanings() {}
 
