@@ -286,10 +286,10 @@ class GoldenTest {
 
     @Test
     void aLaterLevelIsRefusedWithASentence() {
-        var later = EntryRecord.newBuilder().setFeatureLevel(12).build();
+        var later = EntryRecord.newBuilder().setFeatureLevel(13).build();
         var refused = assertThrows(UnreadableException.class,
                 () -> EntryCodec.read(ByteBuffer.wrap(later.toByteArray())));
-        assertEquals("the log entry has feature level 12, this release reads 1 to 11: start the release that wrote it",
+        assertEquals("the log entry has feature level 13, this release reads 1 to 12: start the release that wrote it",
                 refused.getMessage());
     }
 
