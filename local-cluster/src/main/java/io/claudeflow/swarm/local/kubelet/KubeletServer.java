@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
@@ -71,8 +72,10 @@ final class KubeletServer {
         var authority = CertificateAuthority.loadOrCreate(pki, "swarm-local-ca");
         var own = authority.loadOrIssue(pki, "kubelet",
                 ca -> ca.server("system:node:local", List.of(NodeRegistration.ADDRESS, "localhost")));
-        var vertx = Vertx
-                .vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(1).setInternalBlockingPoolSize(2));
+        var vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1)
+                .setWorkerPoolSize(1)
+                .setInternalBlockingPoolSize(2)
+                .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false)));
         var server = vertx.createHttpServer(new HttpServerOptions().setHost(NodeRegistration.ADDRESS)
                 .setPort(0)
                 .setSsl(true)
