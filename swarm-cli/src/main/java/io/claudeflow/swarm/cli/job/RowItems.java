@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.process.Scratch;
 import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.cli.task.table.ItemOptions;
 import io.claudeflow.swarm.documents.table.InputBatches;
@@ -66,9 +67,10 @@ final class RowItems extends TableItems {
     private void fill(CommandContext context, String input, @Nullable String sheet) throws IOException {
         var path = context.resolve(Path.of(input));
         // A pipe can be read only once.
-        var copy = input.equals("-") || !Files.isRegularFile(path) ? Files.createTempFile("swarm-", ".table") : null;
+        boolean piped = input.equals("-") || !Files.isRegularFile(path);
         var out = new BufferedOutputStream(Channels.newOutputStream(file));
-        try {
+        try (var scratch = piped ? Scratch.create("swarm-rows-") : null) {
+            var copy = scratch == null ? null : scratch.folder().resolve("input.table");
             if (copy != null) {
                 try (var in = input.equals("-") ? System.in : Files.newInputStream(path);
                         var saved = Files.newOutputStream(copy)) {
@@ -80,10 +82,6 @@ final class RowItems extends TableItems {
             out.flush();
         } catch (UncheckedIOException e) {
             throw e.getCause();
-        } finally {
-            if (copy != null) {
-                Files.delete(copy);
-            }
         }
     }
 

@@ -26,10 +26,21 @@ public final class ProcessEnd {
         void close();
     }
 
-    /** Runs the action at Ctrl-C, SIGTERM or SIGHUP, on a thread of its own, while the command's swarm still runs. */
+    /**
+     * Runs the action at Ctrl-C, SIGTERM or SIGHUP, on a thread of its own, while the command's swarm still runs. If the signal has come already, it
+     * runs at once, because the command goes on while its swarm is stopping.
+     */
     public static Registration onSignal(Runnable action) {
-        ON_SIGNAL.add(action);
+        if (!add(action)) {
+            action.run();
+        }
         return () -> ON_SIGNAL.remove(action);
+    }
+
+    private static boolean add(Runnable action) {
+        synchronized (ON_SIGNAL) {
+            return !signalled && ON_SIGNAL.add(action);
+        }
     }
 
     /** Runs the action when the command has ended, or after the actions for a signal. Of those with an equal key, only the first runs. */
@@ -54,12 +65,15 @@ public final class ProcessEnd {
     }
 
     private static void onShutdown() {
-        signalled = true;
+        synchronized (ON_SIGNAL) {
+            signalled = true;
+        }
         try {
             for (var thread : ON_SIGNAL.stream().map(Thread.ofPlatform()::start).toList()) {
                 thread.join();
             }
             runLast();
+            Scratch.closeAll();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.task.patch;
 
+import io.claudeflow.swarm.cli.process.Scratch;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.client.ArtifactDownload;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
@@ -33,11 +34,11 @@ public final class TaskChanges implements Closeable {
     private static final Duration MAX_AGE = Duration.ofDays(7);
 
     private final MemoryClient memory;
-    private final Folder downloads = new Folder(Files.createTempDirectory(PREFIX));
+    private final Scratch downloads = Scratch.create(PREFIX);
 
     public TaskChanges(MemoryClient memory) throws IOException {
         this.memory = memory;
-        removeAbandoned(downloads.root());
+        removeAbandoned(downloads.folder());
     }
 
     /** Deletes the user's old folders beside this one. */
@@ -76,7 +77,7 @@ public final class TaskChanges implements Closeable {
         }
         var changes = new Changes();
         for (var archive : chosen) {
-            var file = downloads.root().resolve(UUID.randomUUID().toString());
+            var file = downloads.folder().resolve(UUID.randomUUID().toString());
             Files.copy(archive.open(task.uid(), memory::part), file);
             var conflicts = changes.add(Changes.of(ZipFiles.read(file)));
             if (!conflicts.isEmpty()) {
@@ -115,7 +116,7 @@ public final class TaskChanges implements Closeable {
     /** The task's artifacts, as new files. */
     public Changes readArtifacts(NamedTask task) throws IOException, InterruptedException {
         var changes = new Changes();
-        var folder = Files.createDirectory(downloads.root().resolve("artifacts")).toRealPath();
+        var folder = Files.createDirectory(downloads.folder().resolve("artifacts")).toRealPath();
         var latest = new LatestArtifacts();
         for (var archive : ArtifactDownload.archives(memory, task, DataPiece.Kind.ARTIFACTS).reversed()) {
             for (var file : ArtifactFiles.unpack(archive.open(task.uid(), memory::part), folder, latest)) {
@@ -131,6 +132,6 @@ public final class TaskChanges implements Closeable {
 
     @Override
     public void close() throws IOException {
-        downloads.remove();
+        downloads.close();
     }
 }

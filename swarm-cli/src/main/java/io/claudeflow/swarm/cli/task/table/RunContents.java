@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.process.Scratch;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.client.Jobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -151,16 +151,14 @@ public final class RunContents {
 
     /** Reads an upload, whose files can be opened only until the reader returns. */
     static <T> T read(MemoryClient memory, String upload, Reader<T> reader) throws IOException {
-        var file = Files.createTempFile("swarm-", ".zip");
-        try {
+        try (var scratch = Scratch.create("swarm-upload-")) {
+            var file = scratch.folder().resolve("upload.zip");
             var stored = Json.read(memory.part(StoredArchive.UPLOADS + "/" + upload));
             Files.copy(new StoredArchive(stored.path("step").asText(), stored.path("attempt").asInt(),
                     stored.path("parts").asInt(), stored.path("bytes").asLong(), stored.path("digest").textValue(),
                     null)
-                    .open(upload, memory::part), file, StandardCopyOption.REPLACE_EXISTING);
+                    .open(upload, memory::part), file);
             return reader.read(ZipFiles.read(file));
-        } finally {
-            Files.delete(file);
         }
     }
 }
