@@ -254,6 +254,7 @@ def moments() -> None:
     question.shows("Apply this patch?")
     question.type("\x03")
     question.ends(130, "The patch is saved in")
+    assert not [*HOME.glob("swarm-changes-*"), *HOME.glob("vertx-cache-*")]
     assert name in swarm(*words, "--apply")
     fixed_once()
 
@@ -333,7 +334,7 @@ def programs() -> None:
     """Python's KeyboardInterrupt, and the cancellation of a call of MCP."""
     command = HOME / "bin/swarm"
     command.parent.mkdir()
-    command.write_text(f'#!/bin/sh\nexec {shlex.join(SWARM)} "$@"\n')
+    command.write_text(f'#!/bin/sh\nPATH={shlex.quote(os.environ["PATH"])}\nexec {shlex.join(SWARM)} "$@"\n')
     command.chmod(0o755)
     variables = {**os.environ, "PATH": f"{command.parent}:{os.environ['PATH']}", "PYTHONPATH": str(HOME / "libraries")}
     subprocess.check_call([sys.executable, "-m", "pip", "install", "-q", "--no-compile", "--target", HOME / "libraries", Path(__file__).parents[5] / "clients/python"])
