@@ -2,8 +2,10 @@ package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.process.ProcessEnd;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.kit.config.ConfigException;
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -137,6 +139,10 @@ final class Cli {
     private static int failed(CommandContext context, Exception failure, ParseResult typed) {
         var terminal = context.terminal();
         switch (failure) {
+            // A signal stops the swarm that the command is starting, which is no fault.
+            case SwarmException lost when ProcessEnd.signalled() && lost.code().blame() != ErrorCode.Blame.USER -> {
+                return ExitCode.INTERRUPTED;
+            }
             case SwarmException expected -> {
                 typed(expected.getMessage(), context, typed).lines().forEach(line -> terminal.say("swarm: " + line));
                 return ExitCode.of(expected.code());

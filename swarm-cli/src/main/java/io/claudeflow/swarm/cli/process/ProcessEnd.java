@@ -37,6 +37,11 @@ public final class ProcessEnd {
         return () -> ON_SIGNAL.remove(action);
     }
 
+    /** Whether the process is ending. */
+    public static boolean signalled() {
+        return signalled;
+    }
+
     private static boolean add(Runnable action) {
         synchronized (ON_SIGNAL) {
             return !signalled && ON_SIGNAL.add(action);
