@@ -100,7 +100,7 @@ public final class TaskRetryCommand implements Callable<Integer> {
             var task = where.named(api, name);
             var retry = retry(task);
             if (task.resource() != null && TablePart.of(task.resource()).isPresent()) {
-                try (var jobs = new FollowedJobs(context.terminal())) {
+                try (var jobs = FollowedJobs.withoutRepetition(context.terminal())) {
                     jobs.hint(part -> new WaitCommand(context).with("--output", output).of(part)
                             + api.selection(part.namespace()));
                     return TableRetry.run(context,

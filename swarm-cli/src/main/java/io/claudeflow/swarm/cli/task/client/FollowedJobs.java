@@ -24,6 +24,7 @@ public final class FollowedJobs implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final Terminal terminal;
+    private final boolean repeatable;
     private final String key = Waiters.newKey();
     private final Map<String, FollowedJob> jobs = new ConcurrentSkipListMap<>();
     private final ProcessEnd.Registration signal;
@@ -37,8 +38,18 @@ public final class FollowedJobs implements AutoCloseable {
     private @Nullable Thread renewals;
 
     public FollowedJobs(Terminal terminal) {
+        this(terminal, true);
+    }
+
+    private FollowedJobs(Terminal terminal, boolean repeatable) {
         this.terminal = terminal;
+        this.repeatable = repeatable;
         signal = ProcessEnd.onSignal(this::interrupt);
+    }
+
+    /** For a command that must not be run again to go on, as {@code swarm task continue}, which would create a further task. */
+    public static FollowedJobs withoutRepetition(Terminal terminal) {
+        return new FollowedJobs(terminal, false);
     }
 
     /** @param command gives the command that goes on with a task, or an empty text if only the same command does. Default: {@code swarm task wait} */
@@ -176,7 +187,7 @@ public final class FollowedJobs implements AutoCloseable {
     private List<String> describe(FollowedJob job, FollowedJob.Fate fate) {
         var task = "swarm: swarmtask/" + job.task().name();
         var command = command(job);
-        var again = command.isEmpty() ? "run the same command again." : "run the same command again, or: " + command;
+        var again = again(command);
         return switch (fate) {
             case SUSPENDED -> List.of(task + " is suspended, and starts no further calls of models.",
                     "To go on, " + again, "To give it up: swarm task cancel " + job.selected());
@@ -193,7 +204,15 @@ public final class FollowedJobs implements AutoCloseable {
         return List.of(
                 "swarm: swarmtask/" + job.task().name() + " could not be suspended, so it may go on calling models: "
                         + reason,
-                "To stop it: swarm task cancel " + job.selected(), "To follow it, run the same command again.");
+                "To stop it: swarm task cancel " + job.selected(), "To follow it, " + again(command(job)));
+    }
+
+    /** Says how to go on, given the command for it, which may be empty. */
+    String again(String command) {
+        if (command.isEmpty()) {
+            return "run the same command again.";
+        }
+        return (repeatable ? "run the same command again, or: " : "run: ") + command;
     }
 
     private String command(FollowedJob job) {

@@ -126,7 +126,9 @@ public final class TaskOutput {
     private int await(@Nullable KubeObject resource, NamedTask.Lookup task, @Nullable Duration timeout)
             throws InterruptedException {
         var progress = new CandidateProgress(api, task, terminal, this::warn);
-        try (var jobs = resource != null && Jobs.kind(resource).isPresent() ? new FollowedJobs(terminal) : null) {
+        try (var jobs = resource != null && Jobs.kind(resource).isPresent()
+                ? FollowedJobs.withoutRepetition(terminal)
+                : null) {
             if (jobs != null && file != null) {
                 jobs.hint(job -> withFile("wait", job.name(), file) + api.selection(job.namespace()));
             }
