@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.cli.task.client.Interrupted;
 import io.claudeflow.swarm.cli.task.client.Jobs;
 import io.claudeflow.swarm.cli.task.client.LedgerTask;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
@@ -28,7 +29,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Creates a task that continues the conversation and the changes of a completed one. It does not need the earlier task later. */
@@ -42,11 +44,7 @@ public record FollowUp(Uploader uploader) {
         var stem = earlier.text("spec.continues").isEmpty()
                 ? task.name()
                 : task.name().replaceFirst("-[0-9]+$", "");
-        var free = IntStream.iterate(2, number -> number + 1)
-                .mapToObj(number -> stem + "-" + number)
-                .filter(other -> tasks.find(other).isEmpty())
-                .findFirst()
-                .orElseThrow();
+        var free = freeName(stem, tasks::find, message, spec.path("continues").asText());
         var job = Jobs.kind(earlier);
         job.ifPresent(_ -> spec.put("ttlSecondsAfterFinished", JobLabel.LIFETIME.toSeconds()));
         return job.map(kind -> tasks.labelling(JobLabel.NAME, kind))
@@ -56,6 +54,20 @@ public record FollowUp(Uploader uploader) {
                         new TaskDraft(free, "", message, task.swarm().name(), null, List.of(), Map.of(), null, null, -1,
                                 null),
                         spec);
+    }
+
+    /** Throws Invalid if the same follow-up was interrupted, because a second one would pay for its calls again. */
+    static String freeName(String stem, Function<String, Optional<KubeObject>> find, String message, String continues) {
+        for (int number = 2;; number++) {
+            var name = stem + "-" + number;
+            var other = find.apply(name).orElse(null);
+            if (other == null) {
+                return name;
+            }
+            boolean same = other.text("spec.task").equals(message) && other.text("spec.continues").equals(continues);
+            Usage.require(!same || !Interrupted.is(other),
+                    "the same follow-up was interrupted; to go on with it: swarm task wait " + name);
+        }
     }
 
     private ObjectNode spec(NamedTask task, LedgerTask ledger) throws IOException, InterruptedException {
