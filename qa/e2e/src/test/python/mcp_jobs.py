@@ -70,7 +70,17 @@ async def tables(client):
     records = await report(client, "extract", paths=["stack.txt"], fields="town", split=True,
                            prompt='SAY {"records": [{"town": "Ulm"}, {"town": "Kiel"}]}')
     assert records["rowCount"] == 2, records
+    await parts(client)
     return table["task"]
+
+
+async def parts(client):
+    """The names of so many duplicates do not fit one task."""
+    Path("copies").mkdir()
+    for number in range(1000):
+        Path("copies", f"{number:0200}.txt").write_text("Ulm\n")
+    table = await report(client, "extract", paths=["copies"], fields="town", prompt='SAY {"town": "Ulm"}', output="copies.csv")
+    assert table["task"].endswith("-1") and (await report(client, "result", task=table["task"]))["rowCount"] == 1000, table
 
 
 async def limits(client, table):

@@ -7,6 +7,8 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.cli.task.client.TablePart;
+import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.submit.ScriptFile;
 import io.claudeflow.swarm.cli.task.submit.Submission;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** The tools of tools.json. A value for a command is always joined to its option, so it cannot become an option itself. */
@@ -52,7 +55,7 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
             }
             case "result" -> arguments.flag("items") || arguments.flag("sources")
                     ? items(task, arguments.flag("sources") ? "json" : "csv", offset)
-                    : await(task, arguments, "");
+                    : result(task, arguments, cancelled);
             case "logs", "diff", "cancel" -> Result.of(swarm.run("task " + tool,
                     arguments.has("item")
                             ? List.of("--item=" + arguments.text("item"), "--", task)
@@ -61,6 +64,30 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
             case "recall" -> Result.of(swarm.run("knowledge search", List.of("--", json.path("query").asText()), 0));
             default -> Result.of(true, "there is no tool " + tool);
         };
+    }
+
+    /** The result of one part of a table would look like that of the whole. */
+    private Result result(String task, Arguments arguments, CompletableFuture<Void> cancelled) {
+        var part = new AtomicReference<String>();
+        // The wait reports a swarm that does not answer.
+        var _ = swarm.capture("task wait", 0, context -> {
+            wake(context);
+            try (var api = where.api(context)) {
+                new Tasks(api, where.namespace(api)).find(task)
+                        .filter(found -> TablePart.of(found).isPresent())
+                        .ifPresent(found -> part.set(found.name()));
+                return ExitCode.OK;
+            }
+        });
+        if (part.get() == null) {
+            return await(task, arguments, "");
+        }
+        // Going on with a table reads its inputs, and those of other tables may be outside the folder.
+        if (!part.get().startsWith(AssistantLimits.NAME_PREFIX + "extract-")) {
+            return items(task, "csv", arguments.offset());
+        }
+        arguments.json().retain("wait_seconds", "offset").put("task", part.get());
+        return jobs.extract(arguments, cancelled);
     }
 
     private Result items(String task, String format, long offset) {
