@@ -51,6 +51,8 @@ export function aboutJob(state, task) {
   return html`
     <p class="about-job">${place} <code>${work}</code></p>
     ${interrupted ? html`<p class="about-job">It was interrupted. ${howToGoOn(state, task)}</p>` : nothing}
+    ${parts.some(part => ['Failed', 'Cancelled'].includes(part.phase)) ? html`<p class="about-job">
+      To run the items without an answer in all parts: <code>swarm task retry ${task.name}${state.cluster?.selection}</code></p>` : nothing}
     ${parts.length ? html`<nav class="tabs about-job" aria-label="Parts of the table">${parts.map(part => html`
       <a href=${taskLink(part.uid, part.name)} aria-current=${String(part === task)} title=${part.job?.outcome.verdict ?? ''}>
         Part ${part.name.split('-').at(-1)} ${part.phase === 'Completed' ? nothing : badge(part.phase)}</a>`)}</nav>` : nothing}`;

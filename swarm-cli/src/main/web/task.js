@@ -36,10 +36,11 @@ export function taskScreen(state, place) {
     const { phase = 'Pending', result, subtasks, approvals = [] } = task.status;
     const attempts = state.attempts.filter(attempt => attempt.uid === task.uid);
     const tabular = hasItemTable(task);
+    const isPart = Boolean(row?.job?.table);
     const itemWork = tabular ? spec.subtasks?.[0] : undefined;
     return html`
       <div class="toolbar"><h2 class="title">${task.status.name ?? place.name} ${badge(spec.schedule && row ? row.phase : phase)}</h2>
-        ${spec.schedule ? scheduleActions(path, spec) : actions(path, task)}${artifacts(path, place.name, task)}${task.resource ? deletion(path, spec) : nothing}</div>
+        ${spec.schedule ? scheduleActions(path, spec) : actions(path, task, isPart)}${artifacts(path, place.name, task)}${task.resource ? deletion(path, spec, isPart) : nothing}</div>
       ${aboutJob(state, row)}
       ${spec.schedule ? scheduleRuns(state, place, task, spec) : html`
         ${approvals.length ? approvals.map(call => approval(path, call)) : summary(path, task, version)}
@@ -78,23 +79,23 @@ function parameters(spec) {
 const artifacts = (path, name, { status: { data } }) => !data?.some(total => total.kind === 'artifacts') ? nothing
   : html`<button @click=${() => report(download(`${path}/artifacts`, `${name}.zip`), 'The artifacts are downloaded.')}>Download artifacts</button>`;
 
-/** @param {string} path @param {Spec} spec */
-function deletion(path, { schedule, repositories }) {
+/** @param {string} path @param {Spec} spec @param {boolean} isPart */
+function deletion(path, { schedule, repositories }, isPart) {
   const remove = async () => {
     const single = repositories ? 'Delete this task and the tasks of all its repositories?' : 'Delete this task with its logs and files?';
-    const question = schedule ? 'Delete this schedule and all its runs?' : single;
+    const question = schedule ? 'Delete this schedule and all its runs?' : isPart ? 'Delete this table with all its parts?' : single;
     if (confirm(question) && await act(`${path}/delete`, {}, 'It has been deleted.')) location.hash = '#/tasks';
   };
   return html`<button @click=${remove}>Delete</button>`;
 }
 
-/** @param {string} path @param {Task} task */
-function actions(path, { status: { finishedAt, phase, subtasks, vote, repositories } }) {
-  const cancel = () => confirm('Cancel this task? Its running steps are stopped.') && act(`${path}/cancel`, {}, 'The task is being cancelled.');
+/** @param {string} path @param {Task} task @param {boolean} isPart */
+function actions(path, { status: { finishedAt, phase, subtasks, vote, repositories } }, isPart) {
+  const cancel = () => confirm(`Cancel this ${isPart ? 'table' : 'task'}? Its running steps are stopped.`) && act(`${path}/cancel`, {}, 'The task is being cancelled.');
   const retry = (/** @type {boolean} */ all) => () => act(`${path}/retry`, { all }, 'The task runs again.');
   if (!finishedAt) return html`<button @click=${cancel}>Cancel</button>`;
-  // A decision is final.
-  if (phase === 'Completed' && vote) return nothing;
+  // A decision is final, and only a command can share the budget of a table among its parts.
+  if (phase === 'Completed' && vote || isPart) return nothing;
   if (phase === 'Completed') return html`<button @click=${retry(true)}>Run again</button>`;
   return html`${subtasks?.length || vote || repositories ? html`<button @click=${retry(true)}>Run all again</button>` : nothing}<button class="primary" @click=${retry(false)}>Retry</button>`;
 }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -54,7 +55,9 @@ class JobListsIT {
                         .doesNotSay(".status");
             }
             if (Browser.installed()) {
-                look(local);
+                var tables = "kubectl -n " + NAMESPACE + " get swarmtasks -l swarm.claudeflow.io/table -o name";
+                look(local, terminal.value(tables + " | sed -n 's|.*/\\(.*\\)-1$|\\1|p'"));
+                terminal.ok(tables + " | xargs -r kubectl -n " + NAMESPACE + " wait --for=delete");
             }
         }
     }
@@ -66,7 +69,7 @@ class JobListsIT {
         return turn.prompt().contains("illegible") ? "SAY I cannot read it." : "SAY {\"payer\": \"Zoë\"}";
     }
 
-    private static void look(LocalSwarm local) throws IOException {
+    private static void look(LocalSwarm local, String table) throws IOException {
         var output = Files.createDirectories(Path.of("target/console-jobs").toAbsolutePath());
         var pictures = "write".equals(System.getProperty("swarm.docs"))
                 ? LocalSwarm.REPOSITORY.resolve("docs/images")
@@ -83,6 +86,13 @@ class JobListsIT {
             }
             browser.type("input[type=search]", "/invoices");
             browser.shows("All 1 ", "2 documents, 1 to check");
+            browser.click("Tasks");
+            browser.click(table + "-1");
+            browser.shows("without an answer in all parts: swarm task retry " + table + "-1");
+            assertFalse(browser.text().contains("Run again"), "one part would overspend the budget of its table");
+            browser.click("Delete");
+            browser.confirm();
+            browser.shows("New task", "All 4 ");
             assertEquals(List.of(), browser.errors());
         }
     }

@@ -254,7 +254,11 @@ final class TaskEndpoints {
         if (named.resource() == null) {
             return swarm.post(named.path() + "/retry", call.body());
         }
-        TablePart.all(swarm.api(), named.resource()).forEach(part -> TablePart.markCancelled(swarm.api(), part, false));
+        if (TablePart.of(named.resource()).isPresent()) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "The parts of a table share one budget, so a command has to run them again: swarm task retry "
+                            + named.resource().name() + swarm.api().selection(swarm.namespace()));
+        }
         new TaskRetry(call.body().path("all").asBoolean(), Map.of(), JsonNodeFactory.instance.objectNode(), corrections,
                 null, null, call.body().path("items").valueStream().map(JsonNode::asText).toList())
                 .send(swarm.api(), named.resource());
@@ -288,7 +292,7 @@ final class TaskEndpoints {
     }
 
     private Object delete(Call call) {
-        tasks.delete(resource(call));
+        TablePart.all(swarm.api(), resource(call)).forEach(tasks::delete);
         return Map.of();
     }
 
