@@ -132,6 +132,7 @@ abstract class ExtractScenarios {
                 .says("The table with 7 rows", "the budget of the table is spent");
         assertEquals("BudgetSpent", terminal.value("jq -r .reason r.json"));
         terminal.ok("grep in/6.txt t.csv").says("it has not run");
+        terminal.ok("cat t.csv").says("--tokens N TASK").doesNotSay("the task's budget");
 
         terminal.ok("swarm task retry $(jq -r .task r.json) --tokens 900000 --output t.csv")
                 .says("is complete", "Calls: 6.");

@@ -64,6 +64,12 @@ public final class ReleasedTexts {
         return cancellation.startsWith("the swarm was restored from a backup");
     }
 
+    /** Whether it is about the tokens or the cost of a task. */
+    public static boolean saysTaskBudgetIsSpent(String problem) {
+        return problem.startsWith("the task's budget of ")
+                && (problem.contains("budget.cost") || problem.contains("budget.tokens"));
+    }
+
     public static boolean saysSwarmBudgetIsSpent(String problem) {
         return problem.startsWith("the swarm's budget of ");
     }

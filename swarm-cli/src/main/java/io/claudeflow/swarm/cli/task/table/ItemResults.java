@@ -12,6 +12,7 @@ import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -95,6 +96,9 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
     static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories, Consumer<String> warnings)
             throws InterruptedException {
         var resource = task.resource();
+        if (TablePart.of(resource).isPresent()) {
+            runs.forEach(ItemResults::nameBudgetOfTable);
+        }
         var upload = resource == null ? "" : resource.text("spec.each.data");
         // Only a SwarmTask shows its schemas.
         var schemas = new HashMap<String, JsonNode>();
@@ -119,6 +123,16 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
             warnings.accept(
                     "the items are shown by their numbers, because their data cannot be read: " + e.getMessage());
             return plain;
+        }
+    }
+
+    /** The hive-mind knows only the share of one part, and a retry needs more than the budget of the whole table. */
+    private static void nameBudgetOfTable(JsonNode run) {
+        var message = run.path("message").asText();
+        if (ReleasedTexts.saysTaskBudgetIsSpent(message)) {
+            ((ObjectNode) run).put("message",
+                    "the budget of the table is spent; to raise it, run 'swarm task retry "
+                            + (message.contains("--max-cost") ? "--max-cost DOLLARS" : "--tokens N") + " TASK'");
         }
     }
 
