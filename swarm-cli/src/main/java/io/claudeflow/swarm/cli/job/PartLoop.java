@@ -14,7 +14,6 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +48,6 @@ final class PartLoop implements AutoCloseable {
     private final Set<Integer> crowded = new HashSet<>();
     /** Why the swarm has refused a document, which is then a part by itself. */
     private final Map<Integer, String> refused = new HashMap<>();
-    /** The tasks that were deleted to be submitted anew. What they have spent still counts. */
-    private final List<KubeObject> replaced = new ArrayList<>();
     private TaskBudget budget;
     private boolean onlyRetries;
     private PartSummary.@Nullable Stop stop;
@@ -90,9 +86,9 @@ final class PartLoop implements AutoCloseable {
         return watch.all();
     }
 
-    /** The tasks whose usage is that of the table. */
+    /** The tasks whose usage is that of the table. What a deleted one has spent still counts. */
     List<KubeObject> spenders() {
-        return Stream.concat(tasks().values().stream(), replaced.stream()).toList();
+        return watch.everSeen();
     }
 
     PartSummary.@Nullable Stop stop() {
@@ -276,7 +272,6 @@ final class PartLoop implements AutoCloseable {
         while (watch.get(number) != null) {
             pause(task);
         }
-        replaced.add(task);
     }
 
     /** A lack of room is not final while another part runs, because its inputs give way when it has ended. */

@@ -8,17 +8,21 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
 import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskPaths;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The latest state of each task of a table. A thread of its own reads the changes. Any thread. */
 final class PartWatch implements AutoCloseable, KubeWatch.Listener {
     private final KubeWatch watch;
     private final NavigableMap<Integer, KubeObject> tasks = new TreeMap<>();
+    private final Map<String, KubeObject> deleted = new TreeMap<>();
     private final Consumer<Map<Integer, KubeObject>> observer;
     private boolean listed;
     private boolean closed;
@@ -69,8 +73,20 @@ final class PartWatch implements AutoCloseable, KubeWatch.Listener {
         return new TreeMap<>(tasks);
     }
 
+    /** The tasks in their order, and then the last state of those that were deleted during the watch. */
+    synchronized List<KubeObject> everSeen() {
+        return Stream.concat(tasks.values().stream(), deleted.values().stream()).toList();
+    }
+
+    private void remove(Predicate<KubeObject> gone) {
+        tasks.values().stream().filter(gone).forEach(task -> deleted.put(task.uid(), task));
+        tasks.values().removeIf(gone);
+    }
+
     /** Takes a task that the command has just created or changed, so that no earlier state is taken for the present one. */
     synchronized void put(KubeObject task) {
+        // A list can be older than the creation of a task.
+        deleted.remove(task.uid());
         TablePart.of(task)
                 .ifPresent(part -> tasks.merge(part.number(), withoutItems(task),
                         (known, _) -> known.uid().equals(task.uid()) && isLater(known, task)
@@ -103,7 +119,7 @@ final class PartWatch implements AutoCloseable, KubeWatch.Listener {
     public synchronized boolean list(JsonNode list) {
         var present = KubeObject.itemsOf(list);
         var uids = present.stream().map(KubeObject::uid).collect(Collectors.toSet());
-        tasks.values().removeIf(task -> !uids.contains(task.uid()));
+        remove(task -> !uids.contains(task.uid()));
         present.forEach(this::put);
         listed = true;
         return changed();
@@ -113,7 +129,7 @@ final class PartWatch implements AutoCloseable, KubeWatch.Listener {
     public synchronized boolean event(String type, JsonNode json) {
         var task = new KubeObject(json);
         if (type.equals("DELETED")) {
-            tasks.values().removeIf(known -> known.uid().equals(task.uid()));
+            remove(known -> known.uid().equals(task.uid()));
         } else {
             put(task);
         }

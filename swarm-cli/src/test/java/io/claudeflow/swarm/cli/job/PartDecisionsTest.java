@@ -45,6 +45,24 @@ class PartDecisionsTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // The watch is never started, so it needs no client.
+    void whatADeletedPartHasSpentCountsOnce() throws IOException {
+        var part = json("""
+                {'metadata': {'uid': 'u', 'labels': {'swarm.claudeflow.io/table': 't'},
+                 'annotations': {'swarm.claudeflow.io/part': '1/2'}}, 'status': {'usage': {'calls': 7}}}""");
+        try (var watch = new PartWatch(null, "default", "t", _ -> {})) {
+            watch.put(new KubeObject(part));
+            var _ = watch.list(json("{'items': []}"));
+            var _ = watch.event("ADDED", part);
+            assertEquals(1, watch.everSeen().size());
+
+            var _ = watch.event("DELETED", part);
+            assertEquals(Map.of(), watch.all());
+            assertEquals(7, PartSummary.whole(watch.everSeen(), null, 0, 0).number("status.usage.calls", 0));
+        }
+    }
+
+    @Test
     void anEndedPartGivesBackWhatItHasNotSpentAndARunningOneDoesNot() throws IOException {
         var usage = "{'inputTokens': 90, 'outputTokens': 10, 'cost': 0.25}";
         var limits = "{'tokens': 400, 'cost': 1}";
