@@ -235,9 +235,15 @@ def parts() -> None:
     """A table of several tasks."""
     with holding(r"row-2\d", *rows(80, "parts"), "--yes", "--items-per-task", "20") as table:
         table.type("\x03")
-        table.ends(130, "is suspended")
+        assert table.ends(130, "is suspended").count("To go on") == 1, table.screen
     swarm(*table.printed_wait(), folder=HOME)
     paid_once(80)
+    os.mkfifo("pipe.csv")
+    threading.Thread(target=Path("pipe.csv").write_text, args=["text\nrow-1\nrow-2\nrow-3\n"], daemon=True).start()
+    with holding("row-1", "extract", "pipe.csv", "--rows", "--fields", "amount:number", "--items-per-task", "1") as piped:
+        piped.type("\x03")
+        assert "task wait" not in piped.ends(130, "run the same command again."), piped.screen
+    swarm("task", "cancel", piped.task())
 
 
 def moments() -> None:

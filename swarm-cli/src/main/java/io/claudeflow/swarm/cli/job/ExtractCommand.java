@@ -80,7 +80,9 @@ public final class ExtractCommand implements Callable<Integer> {
             }
             var ending = new WaitCommand(context).with("--output",
                     job.output.equals(TableFile.STANDARD_OUTPUT) ? null : Path.of(job.output));
-            runner.jobs().hint(task -> options.waitCommand(task, ending, context));
+            // Only the same command can submit the further parts of rows that came from a pipe.
+            boolean resumable = oneTask || !input.isPiped(context);
+            runner.jobs().hint(task -> resumable ? options.waitCommand(task, ending, context) : "");
             var ended = oneTask
                     ? runner.run(input.firstTask(limits), options.waitTimeout)
                     : TableJob.run(context, runner, input, limits, options.waitTimeout);

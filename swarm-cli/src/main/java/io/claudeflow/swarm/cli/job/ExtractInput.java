@@ -49,6 +49,10 @@ public final class ExtractInput implements Closeable {
         return question;
     }
 
+    boolean isPiped(CommandContext context) {
+        return items instanceof RowItems && !RowItems.isFile(context.directory(), job.inputs.getFirst());
+    }
+
     /** A digest of the question and of the items, which changes when one of them does. */
     String digest() {
         try {

@@ -64,6 +64,11 @@ final class RowItems extends TableItems {
         return rows;
     }
 
+    /** Whether another process can read the same rows under that name. */
+    static boolean isFile(Path directory, String input) {
+        return !input.matches("-|/dev/(stdin|fd/.*)|/proc/self/.*") && Files.isRegularFile(directory.resolve(input));
+    }
+
     private void fill(CommandContext context, String input, @Nullable String sheet) throws IOException {
         var path = context.resolve(Path.of(input));
         // A pipe can be read only once.

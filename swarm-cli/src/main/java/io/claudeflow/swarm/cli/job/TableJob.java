@@ -28,7 +28,6 @@ import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -206,9 +205,7 @@ final class TableJob implements Closeable {
             throw new SwarmException(ErrorCode.INVALID, "the table was begun on another machine, or by another user");
         }
         var job = ExtractJob.ofRecord(record.job());
-        Usage.require(
-                !job.rows || Files.isRegularFile(record.directory().resolve(job.inputs.getFirst()))
-                        && !job.inputs.getFirst().matches("-|/dev/.*"),
+        Usage.require(!job.rows || RowItems.isFile(record.directory(), job.inputs.getFirst()),
                 "its rows came from a pipe, or their file is gone");
         var input = job.read(new CommandContext(context.terminal(), context.variables(), record.directory()),
                 request -> request.sandbox = record.job().path("sandbox").asBoolean() ? Boolean.TRUE : null);

@@ -186,11 +186,12 @@ public final class FollowedJobs implements AutoCloseable {
 
     private List<String> describe(FollowedJob job, FollowedJob.Fate fate) {
         var task = "swarm: swarmtask/" + job.task().name();
-        var command = command(job);
+        var named = standingFor(job);
+        var command = command(named);
         var again = again(command);
         return switch (fate) {
             case SUSPENDED -> List.of(task + " is suspended, and starts no further calls of models.",
-                    "To go on, " + again, "To give it up: swarm task cancel " + job.selected());
+                    "To go on, " + again, "To give it up: swarm task cancel " + named.selected());
             case ENDED -> command.isEmpty() ? List.of() : List.of(task + " has ended.", "To get its result, " + again);
             case SUSPENDED_OTHERWISE -> List.of(task + " stays suspended.", "To wait for it, " + again);
             case NOT_OWN, AWAITED_BY_OTHERS -> List.of(
@@ -204,7 +205,8 @@ public final class FollowedJobs implements AutoCloseable {
         return List.of(
                 "swarm: swarmtask/" + job.task().name() + " could not be suspended, so it may go on calling models: "
                         + reason,
-                "To stop it: swarm task cancel " + job.selected(), "To follow it, " + again(command(job)));
+                "To stop it: swarm task cancel " + standingFor(job).selected(),
+                "To follow it, " + again(command(standingFor(job))));
     }
 
     /** Says how to go on, given the command for it, which may be empty. */
@@ -213,6 +215,16 @@ public final class FollowedJobs implements AutoCloseable {
             return "run the same command again.";
         }
         return (repeatable ? "run the same command again, or: " : "run: ") + command;
+    }
+
+    /** The name of one part stands for its whole table, so the advice is the same for all parts. */
+    private FollowedJob standingFor(FollowedJob job) {
+        var table = TablePart.of(job.task()).map(TablePart::table);
+        return jobs.values()
+                .stream()
+                .filter(other -> table.isPresent() && table.equals(TablePart.of(other.task()).map(TablePart::table)))
+                .findFirst()
+                .orElse(job);
     }
 
     private String command(FollowedJob job) {
