@@ -126,7 +126,7 @@ public final class DiskFolder implements Folder {
     public Future<Void> delete(String name) {
         return call(() -> {
             Files.deleteIfExists(file(name));
-            return deleteIfEmpty(file(name).getParent());
+            return deleteIfEmpty(Objects.requireNonNull(file(name).getParent()));
         }).mapEmpty();
     }
 
