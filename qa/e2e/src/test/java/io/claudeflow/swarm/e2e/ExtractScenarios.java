@@ -163,13 +163,13 @@ abstract class ExtractScenarios {
                 """
                         for table in same waited cancelled; do
                           { echo text,table; for n in $(seq 6); do echo "$(invoice $n),$table"; done; } >$table.csv
-                          swarm extract $table.csv --fields amount:number --prompt "$PWD" --items-per-task 2 --wait-timeout 1ms 2>$table.log || true
+                          swarm extract $table.csv --fields amount:number,payer --prompt "$PWD" --items-per-task 2 --wait-timeout 1ms 2>$table.log || true
                           sed -n 's/^task: //p' $table.log >$table.task
                         done
                         swarm task cancel $(<cancelled.task)
                         """);
 
-        terminal.ok("swarm extract same.csv --fields amount:number --prompt \"$PWD\" --items-per-task 2 -o same.jsonl")
+        terminal.ok("swarm extract same.csv --fields amount:number,payer --prompt \"$PWD\" --items-per-task 2 -o same.jsonl")
                 .says("goes on from an earlier command", "The table with 6 rows", "Calls: 6.");
         terminal.ok("task=$(<waited.task); out=$PWD/waited.jsonl; cd /; swarm task wait $task --output $out")
                 .says("The table with 6 rows", "Calls: 6.");
