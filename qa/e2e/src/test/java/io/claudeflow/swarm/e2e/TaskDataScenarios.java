@@ -112,7 +112,7 @@ abstract class TaskDataScenarios {
                 "spec.unmasked",
                 "Failed: subtask next failed: when: the result of list has ***",
                 "Failed: could not be started: the result of list has ***",
-                "Completed: completed; 1 warning", "\n***.log\n", "[\"rm ./app.log\"]");
+                "Completed: completed; 2 warnings", "\n***.log\n", "[\"rm ./app.log\"]");
     }
 
     @Test
