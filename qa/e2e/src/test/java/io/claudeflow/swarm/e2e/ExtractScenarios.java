@@ -169,7 +169,8 @@ abstract class ExtractScenarios {
                         swarm task cancel $(<cancelled.task)
                         """);
 
-        terminal.ok("swarm extract same.csv --fields amount:number,payer --prompt \"$PWD\" --items-per-task 2 -o same.jsonl")
+        terminal.ok(
+                "swarm extract same.csv --fields amount:number,payer --prompt \"$PWD\" --items-per-task 2 -o same.jsonl")
                 .says("goes on from an earlier command", "The table with 6 rows", "Calls: 6.");
         terminal.ok("task=$(<waited.task); out=$PWD/waited.jsonl; cd /; swarm task wait $task --output $out")
                 .says("The table with 6 rows", "Calls: 6.");
