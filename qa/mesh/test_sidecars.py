@@ -81,6 +81,7 @@ class Sidecars(OnSwarm):
     def jobs_end(self, sidecar, place, image):
         stays = "trap 'exit 0' TERM; while sleep 1; do :; done"
         cases = {"completes": ("echo 42 >/dev/termination-log" if image else "echo 42", {}, {"phase": "Completed", "exitCode": 0}),
+                 "prints": ("echo result", {}, {"phase": "Completed", "exitCode": 0}),
                  "fails": ("exit 3", {}, {"phase": "Failed", "exitCode": 3}),
                  "times-out": (stays, {"timeout": "20s"}, {"phase": "Failed"}),
                  "is-cancelled": (stays, {}, {"phase": "Cancelled"})}
@@ -103,6 +104,8 @@ class Sidecars(OnSwarm):
                 self.assertIn(f"the log of {case}", log)
                 self.assertNotIn("sidecar", log)
         self.assertEqual("42", statuses["completes"]["result"].strip())
+        self.assertIn("result", statuses["prints"]["result"].splitlines())
+        self.assertNotIn("sidecar", statuses["prints"]["result"])
         self.assertRegex(statuses["times-out"]["message"], "(?i)timeout|timed out|deadline|longer than")
         kubectl("delete", "swarmtask", *(prefix + case for case in cases))
         until("no pod of a Job", lambda: not pods("job"))

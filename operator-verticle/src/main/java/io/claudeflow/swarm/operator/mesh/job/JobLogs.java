@@ -12,9 +12,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the logs of Jobs without an agent in the shared memory, because they would be deleted with their pods. One instance serves one
+ * Reads the logs of Jobs without an agent: for their results, and to save them in the shared memory, because they would be deleted with their pods. One instance serves one
  * reconciliation, and asks neither a node nor the memory again after a failure, so that an outage does not delay each deletion.
  */
 final class JobLogs {
@@ -33,6 +35,11 @@ final class JobLogs {
     private static final int TAIL_LINES = 1_000;
     private static final int MAX_LINE_CHARS = 16 << 10;
     private static final int TIMEOUT_MS = 10_000;
+    /** The limit of a termination message. */
+    private static final int MAX_RESULT_BYTES = 4_096;
+    private static final String LEFT_OUT = "[... the beginning of the log is left out ...]\n";
+    /** The kubelet sends this as the log, with the status 200, once the container has been removed. */
+    private static final String REMOVED = "unable to retrieve container logs for ";
 
     private final UnaryOperator<String> mask;
     private final MemoryGateway memory;
@@ -60,10 +67,7 @@ final class JobLogs {
                         AttemptLog.step(step.taskUid(), step.path()), step.attempt(), log.write()));
             }
         } catch (KubernetesClientException e) {
-            // A status of 4xx concerns only this pod.
-            if (e.getCode() / 100 != 4) {
-                failedNodes.add(pod.getSpec().getNodeName());
-            }
+            noteFailure(pod, e);
             notSaved(pod, e);
         } catch (SwarmException e) {
             memoryFailed = e.code().equals(ErrorCode.UNAVAILABLE) || e.code().equals(ErrorCode.INDETERMINATE);
@@ -71,8 +75,58 @@ final class JobLogs {
         }
     }
 
+    /**
+     * The end of the log, as the result of a script without a termination message. The kubelet itself falls back to the log only if the
+     * script has failed. Empty: the log cannot be read now. Blocks.
+     */
+    Optional<String> result(Pod pod) {
+        if (failedNodes.contains(pod.getSpec().getNodeName())) {
+            return Optional.empty();
+        }
+        try {
+            // Each line has at least its line end, so these lines fill a result.
+            var text = fetch(pod, "&tailLines=" + 2 * MAX_RESULT_BYTES);
+            boolean longLines = text != null && isCut(text);
+            if (longLines) {
+                text = fetch(pod, "&tailLines=1");
+            }
+            // It is masked first, because a secret that has been cut would not be recognised.
+            return text == null || isCut(text) || text.startsWith(REMOVED)
+                    ? Optional.empty()
+                    : Optional.of(end((longLines ? LEFT_OUT : "") + HeadAndTail.withoutLineEnd(mask.apply(text))));
+        } catch (KubernetesClientException e) {
+            noteFailure(pod, e);
+            LOG.atInfo()
+                    .addKeyValue("pod", pod.getMetadata().getName())
+                    .addKeyValue("reason", e.getMessage())
+                    .log("the log with the result of a Job was not read");
+            return Optional.empty();
+        }
+    }
+
+    /** The last lines that fit into a result, or the end of the last line if that alone is too long. */
+    private static String end(String text) {
+        var bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length <= MAX_RESULT_BYTES) {
+            return text;
+        }
+        int from = bytes.length - MAX_RESULT_BYTES + LEFT_OUT.length();
+        while ((bytes[from] & 0xC0) == 0x80) {
+            from++;
+        }
+        var end = new String(bytes, from, bytes.length - from, StandardCharsets.UTF_8);
+        return LEFT_OUT + end.substring(end.stripTrailing().indexOf('\n') + 1);
+    }
+
+    /** A status of 4xx concerns only this pod. */
+    private void noteFailure(Pod pod, KubernetesClientException failure) {
+        if (failure.getCode() / 100 != 4) {
+            failedNodes.add(pod.getSpec().getNodeName());
+        }
+    }
+
     /** Null: the pod is gone. */
-    private @Nullable AttemptLog read(Pod pod) {
+    private @Nullable String fetch(Pod pod, String query) {
         var meta = pod.getMetadata();
         var path = "/api/v1/namespaces/" + meta.getNamespace() + "/pods/" + meta.getName() + "/log?container="
                 + Labels.JOB + "&limitBytes=" + MAX_READ_BYTES;
@@ -81,13 +135,19 @@ final class JobLogs {
                 .withRequestRetryBackoffLimit(1)
                 .withRequestTimeout(TIMEOUT_MS)
                 .build());
+        return impatient.raw(path + query);
+    }
+
+    /** Null: the log is gone. */
+    private @Nullable AttemptLog read(Pod pod) {
+        var meta = pod.getMetadata();
         var buffer = new LogBuffer(meta.getName(), meta.getAnnotations().getOrDefault(Labels.STEP_LABEL, ""));
-        var text = impatient.raw(path);
+        var text = fetch(pod, "");
         if (text != null && isCut(text)) {
             buffer.add(List.of("swarm: the log is too long, so only its last " + TAIL_LINES + " lines were saved"));
-            text = impatient.raw(path + "&tailLines=" + TAIL_LINES);
+            text = fetch(pod, "&tailLines=" + TAIL_LINES);
         }
-        if (text == null) {
+        if (text == null || text.startsWith(REMOVED)) {
             return null;
         }
         mask.apply(text).lines().forEach(line -> buffer.add(pieces(line)));

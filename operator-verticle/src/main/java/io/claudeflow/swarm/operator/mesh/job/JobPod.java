@@ -75,6 +75,11 @@ record JobPod(Pod pod) {
                 .orElse(null);
     }
 
+    /** When the step's container has ended, by the clock of its node. */
+    Optional<Instant> finished() {
+        return own().map(ContainerState::getTerminated).map(ContainerStateTerminated::getFinishedAt).map(Instant::parse);
+    }
+
     /** Why the step's container and the init containers wait. */
     Stream<ContainerStateWaiting> waiting() {
         return Stream.concat(states(status().getInitContainerStatuses().stream()), own().stream())
@@ -87,10 +92,7 @@ record JobPod(Pod pod) {
      * its end concerns only the added containers.
      */
     private boolean stopped() {
-        var finished = own().map(ContainerState::getTerminated)
-                .map(ContainerStateTerminated::getFinishedAt)
-                .map(Instant::parse)
-                .orElse(null);
+        var finished = finished().orElse(null);
         var removals = removals().toList();
         var reason = status().getReason();
         if (finished == null) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Job of one attempt. With the agent's image it runs an agent for this one step. A foreign image runs the script by a
- * {@link ForeignCommand}, gets no token for the swarm, and returns its result in the termination message.
+ * {@link ForeignCommand}, gets no token for the swarm, and returns its result in the termination message or in its log.
  */
 final class TaskJob {
     private static final long GRACE_SECONDS = 30;

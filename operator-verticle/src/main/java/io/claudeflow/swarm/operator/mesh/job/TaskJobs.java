@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.JobReport;
+import io.claudeflow.swarm.mesh.hivemind.JobPhase;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -45,7 +46,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +54,8 @@ public final class TaskJobs {
     private static final int PRIORITY = 50;
     /** How long after the task's end its pods may take to end by themselves. */
     private static final Duration POD_GRACE_PERIOD = Duration.ofSeconds(5);
+    /** How long after its end a script's log is asked for. A cluster whose logs cannot be read at all must not hold up its tasks for ever. */
+    private static final Duration LOG_TIMEOUT = Duration.ofMinutes(1);
 
     private final TaskJobsParts parts;
     private final Map<String, Set<JobStep.Report>> reported = new ConcurrentHashMap<>();
@@ -85,10 +87,10 @@ public final class TaskJobs {
     /**
      * Creates, deletes and reports the Jobs of a task, according to its state in the ledger.
      *
-     * @return why its Job cannot be created, or empty
+     * @return why its Job cannot be created or its result cannot be read, or empty
      */
     public Optional<String> reconcile(SwarmTask task, TaskState state, TaskSpec spec, SwarmCluster cluster,
-            KubernetesClient client) {
+            Instant now, KubernetesClient client) {
         var known = caches;
         if (known == null) {
             return Optional.empty();
@@ -96,20 +98,26 @@ public final class TaskJobs {
         String failure = null;
         boolean foreign = spec.place() == StepPlace.FOREIGN_JOB;
         var logs = logs(task, client);
-        for (var step : JobPlan.of(state, foreign, known.jobs(task), known.pods(task))) {
+        var pods = known.pods(task);
+        for (var step : JobPlan.of(state, foreign, known.jobs(task), pods)) {
             switch (step) {
                 case JobStep.Create(var key) -> {
                     var refused = create(task, withVariables(spec, state), key, cluster, client, known);
                     failure = refused == null ? failure : refused;
                 }
-                case JobStep.Delete(var job) -> remove(job, known.pods(task), logs, client);
+                case JobStep.Delete(var job) -> remove(job, pods, logs, client);
                 case JobStep.Declare(var pod, var key) -> {
                     if (parts.gate().open()) {
                         parts.declarations().one(declared(pod, key));
                     }
                 }
+                case JobStep.Report report when !due(report) -> {
+                    // The ledger has it already, or is not ready for it.
+                }
+                case JobStep.Report report when report.phase() == JobPhase.SUCCEEDED && report.message().isEmpty() ->
+                    failure = tellLog(task, report, pods, logs, now).orElse(failure);
                 case JobStep.Report report ->
-                    tell(report, foreign ? text -> masked(text, task, client) : UnaryOperator.identity());
+                    tell(report, foreign ? masked(report.message(), task, client) : report.message());
             }
         }
         return Optional.ofNullable(failure);
@@ -196,15 +204,34 @@ public final class TaskJobs {
         }
     }
 
-    private void tell(JobStep.Report report, UnaryOperator<String> mask) {
-        var uid = report.step().taskUid();
-        var told = reported.computeIfAbsent(uid, _ -> ConcurrentHashMap.newKeySet());
-        if (parts.gate().open() && !told.contains(report)) {
-            parts.hivemind()
-                    .ask(CommandTrigger.JOB_SEEN, new JobReport(report.step(), report.podUid(), report.phase(),
-                            report.exitCode(), report.reason(), mask.apply(report.message())), TraceContext.ofUid(uid));
-            told.add(report);
+    private boolean due(JobStep.Report report) {
+        return parts.gate().open() && !reported.getOrDefault(report.step().taskUid(), Set.of()).contains(report);
+    }
+
+    /** Reports a success with the end of the log as its result. Returns why that has to wait, or empty. */
+    private Optional<String> tellLog(SwarmTask task, JobStep.Report report, List<Pod> pods, JobLogs logs, Instant now) {
+        var pod = pods.stream().filter(one -> one.getMetadata().getUid().equals(report.podUid())).findAny().orElseThrow();
+        var result = logs.result(pod);
+        if (result.isEmpty()) {
+            var problem = "the script has succeeded, but its result is the end of the log of pod "
+                    + pod.getMetadata().getName() + ", which cannot be read";
+            if (new JobPod(pod).finished().filter(end -> now.isBefore(end.plus(LOG_TIMEOUT))).isPresent()) {
+                return Optional.of(problem + " yet");
+            }
+            parts.eventRecorder()
+                    .warning(task, "ResultNotRead", problem + ", so it has no result; check that 'kubectl logs' works"
+                            + " for that node, or write the result to /dev/termination-log");
         }
+        tell(report, result.orElse(""));
+        return Optional.empty();
+    }
+
+    private void tell(JobStep.Report report, String message) {
+        var uid = report.step().taskUid();
+        parts.hivemind()
+                .ask(CommandTrigger.JOB_SEEN, new JobReport(report.step(), report.podUid(), report.phase(),
+                        report.exitCode(), report.reason(), message), TraceContext.ofUid(uid));
+        reported.computeIfAbsent(uid, _ -> ConcurrentHashMap.newKeySet()).add(report);
     }
 
     /** Declaration of a Job's pod: an agent for one step, with the pod's name. */

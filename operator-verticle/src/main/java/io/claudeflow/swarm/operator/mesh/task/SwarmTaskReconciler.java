@@ -321,7 +321,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         var failure = jobs
                 ? parts.jobs()
                         .reconcile(task, state, TaskSpecMapper.accepted(task, cluster, parts.images()), cluster,
-                                context.getClient())
+                                parts.clock().instant(), context.getClient())
                 : Optional.<String>empty();
         var job = jobs ? JobNames.current(task, state) : null;
         var time = parts.clock().instant();

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.job;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,9 +19,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,6 +112,86 @@ class JobLogsTest {
         logs.save(pod("a", "one"));
 
         assertTrue(kept.getFirst().endsWith("xthe end\n") && kept.getFirst().length() > 1_000_000);
+    }
+
+    @Test
+    void aShortLogIsTheResult() {
+        log = "the secret\nresult";
+
+        assertEquals(Optional.of("the ***\nresult"), logs.result(pod("a", "one")));
+    }
+
+    @Test
+    void aLongLogGivesItsLastWholeLinesAndSaysSo() {
+        log = "a line\n".repeat(100_000) + "result";
+
+        var result = logs.result(pod("a", "one")).orElseThrow();
+
+        assertEquals("[... the beginning of the log is left out ...]\n" + "a line\n".repeat(577) + "result", result);
+    }
+
+    @Test
+    void aLongLineIsCutNeitherInACharacterNorInASecret() {
+        for (int shift = 0; shift < 9; shift++) {
+            log = "€secret".repeat(2_000) + "x".repeat(shift);
+
+            var result = logs.result(pod("a", "one")).orElseThrow();
+
+            assertTrue(result.lines().toList().getLast().matches("[€*]{2000,}x*"), result);
+            assertTrue(result.getBytes(StandardCharsets.UTF_8).length <= 4_096);
+        }
+    }
+
+    @Test
+    void theResultIsFoundBehindLinesThatExceedTheLimitOfARequest() {
+        log = ("x".repeat(1 << 20) + "\n").repeat(13) + "result";
+
+        assertTrue(logs.result(pod("a", "one")).orElseThrow().endsWith("left out ...]\nresult"));
+    }
+
+    @Test
+    void theKubeletsComplaintIsNoResult() {
+        log = "unable to retrieve container logs for containerd://0123";
+
+        assertEquals(Optional.empty(), logs.result(pod("a", "one")));
+        assertEquals(Optional.empty(), logs.result(pod("away", "one")));
+    }
+
+    @Test
+    void aScriptWithoutATerminationMessageCompletesWithItsLogOnceThatCanBeRead() {
+        try (var job = new EndedJob("")) {
+            log = "unable to retrieve container logs for containerd://0123";
+            assertTrue(job.reconcile(client, Duration.ZERO).orElseThrow().endsWith("cannot be read yet"));
+
+            log = "result";
+            assertEquals(Optional.empty(), job.reconcile(client, Duration.ZERO));
+            assertEquals(Optional.empty(), job.reconcile(client, Duration.ZERO));
+
+            assertEquals(List.of("result"), job.results());
+            assertEquals(2, asked.size());
+        }
+    }
+
+    @Test
+    void aLogThatCannotBeReadForAMinuteIsGivenUpWithAWarning() {
+        try (var job = new EndedJob("")) {
+            log = "unable to retrieve container logs for containerd://0123";
+
+            assertEquals(Optional.empty(), job.reconcile(client, Duration.ofMinutes(1)));
+
+            assertEquals(List.of(""), job.results());
+            await().until(() -> job.eventReasons().contains("ResultNotRead"));
+        }
+    }
+
+    @Test
+    void aTerminationMessageComesBeforeTheLog() {
+        try (var job = new EndedJob("42")) {
+            assertEquals(Optional.empty(), job.reconcile(client, Duration.ZERO));
+
+            assertEquals(List.of("42"), job.results());
+            assertEquals(List.of(), asked);
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.mesh.task;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.mesh.job.TaskJobs;
 import io.claudeflow.swarm.operator.shared.identity.Images;
@@ -15,10 +16,15 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** Golden tests for a SwarmTask and its SwarmCluster: what is submitted to the ledger, or why nothing is. */
-class TaskGoldenTest {
+public class TaskGoldenTest {
     private static final Images IMAGES = new Images("o", "h", "claudeflow/swarm-agent:1", "g", "n", "ng", "a", "l",
             Map.of(),
             "IfNotPresent");
+
+    /** What the ledger gets of a task. */
+    public static TaskSpec accepted(SwarmTask task, SwarmCluster cluster) {
+        return TaskSpecMapper.plan(task, cluster, Golden.IMAGES, _ -> false).orThrow();
+    }
 
     @TestFactory
     Stream<DynamicTest> resolved() {
