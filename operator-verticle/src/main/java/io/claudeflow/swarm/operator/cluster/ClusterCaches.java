@@ -97,10 +97,14 @@ final class ClusterCaches {
                 ObservedVolumes.NONE);
     }
 
-    /** Pods of the swarm's own services; the mesh operator watches those of agents and Jobs. */
+    /**
+     * Pods of the swarm's own services; the mesh operator watches those of agents and Jobs. The SDK's index keeps a pod while it is updated,
+     * unlike that of the informer, but also after its label has changed.
+     */
     List<Pod> pods(SwarmCluster cluster) {
         return Objects.requireNonNull(caches.get(Pod.class))
-                .list(cluster.getMetadata().getNamespace())
+                .getSecondaryResources(cluster)
+                .stream()
                 .filter(pod -> cluster(pod).contains(ResourceID.fromResource(cluster)))
                 .map(Pod.class::cast)
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))

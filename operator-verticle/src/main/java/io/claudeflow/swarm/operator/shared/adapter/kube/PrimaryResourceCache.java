@@ -11,10 +11,12 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSourceStartPrior
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -35,14 +37,31 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
     private final Function<T, Object> matter;
     private final CompletableFuture<IndexerResourceCache<T>> synced = new CompletableFuture<>();
     private final List<Consumer<T>> listeners = new CopyOnWriteArrayList<>();
+    private final boolean indexed;
+    /** Both are empty unless {@link #indexed}. They follow the events, so they lag behind the cache until a change has been announced. */
+    private final Set<ResourceID> ids = ConcurrentHashMap.newKeySet();
+    private final Map<String, Set<String>> namesByNamespace = new ConcurrentHashMap<>();
 
     /**
+     * A cache for an operator that watches one namespace.
+     *
      * @param matter the part of a resource that other controllers depend on, besides generation and deletion; they are not triggered by
      * other changes
      */
     public PrimaryResourceCache(Class<T> kind, Function<T, Object> matter) {
+        this(kind, matter, false);
+    }
+
+    private PrimaryResourceCache(Class<T> kind, Function<T, Object> matter, boolean indexed) {
         this.kind = kind;
         this.matter = matter;
+        this.indexed = indexed;
+    }
+
+    /** A cache in which listing one namespace, or counting, takes no longer because others have resources. */
+    public static <T extends HasMetadata> PrimaryResourceCache<T> ofManyNamespaces(Class<T> kind,
+            Function<T, Object> matter) {
+        return new PrimaryResourceCache<>(kind, matter, true);
     }
 
     private boolean matters(T before, T now) {
@@ -73,7 +92,13 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
      * <p>It does not use the informer's index of namespaces, because a resource is missing there for a moment whenever it is updated.
      */
     public List<T> list(String namespace) {
-        return cache().list(namespace).toList();
+        var cache = cache();
+        return indexed
+                ? namesByNamespace.getOrDefault(namespace, Set.of())
+                        .stream()
+                        .flatMap(name -> get(namespace, name).stream())
+                        .toList()
+                : cache.list(namespace).toList();
     }
 
     /** All resources in the cache. Only after start. */
@@ -86,7 +111,7 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
     }
 
     public long size() {
-        return cache().keys().count();
+        return indexed ? ids.size() : cache().keys().count();
     }
 
     /** Whether the first list is complete. */
@@ -98,6 +123,24 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
         return synced.join();
     }
 
+    /** Makes the index say what the cache has now, which may be newer than the event. */
+    private void index(ResourceID id, IndexerResourceCache<T> cache) {
+        if (!indexed) {
+            return;
+        }
+        namesByNamespace.compute(id.getNamespace().orElse(""), (_, known) -> {
+            var names = known == null ? ConcurrentHashMap.<String>newKeySet() : known;
+            if (cache.get(id).isPresent()) {
+                ids.add(id);
+                names.add(id.getName());
+            } else {
+                ids.remove(id);
+                names.remove(id.getName());
+            }
+            return names.isEmpty() ? null : names;
+        });
+    }
+
     private final class Source extends AbstractEventSource<T, T> implements ResourceEventAware<T> {
         private final IndexerResourceCache<T> cache;
 
@@ -107,10 +150,13 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
             setEventSourcePriority(EventSourceStartPriority.RESOURCE_STATE_LOADER);
         }
 
-        /** JOSDK calls this after the primary informer has its first list. */
+        /** JOSDK calls this after the primary informer has its first list, whose events may still be on their way. */
         @Override
         public void start() {
             super.start();
+            if (indexed) {
+                cache.keys().forEach(id -> index(id, cache));
+            }
             synced.complete(cache);
         }
 
@@ -121,6 +167,7 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
 
         @Override
         public void onResourceCreated(T resource) {
+            index(ResourceID.fromResource(resource), cache);
             tell(resource);
         }
 
@@ -133,6 +180,7 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
 
         @Override
         public void onResourceDeleted(T resource) {
+            index(ResourceID.fromResource(resource), cache);
             // The SDK holds the last state of a deleted object until it has been reconciled.
             tell(TaskOutlines.reduce(resource));
         }

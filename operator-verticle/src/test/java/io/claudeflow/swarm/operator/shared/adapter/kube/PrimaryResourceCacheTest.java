@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.informers.impl.cache.CacheImpl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
+import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,22 +17,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PrimaryResourceCacheTest {
+    private final PrimaryResourceCache<ConfigMap> view = PrimaryResourceCache.ofManyNamespaces(ConfigMap.class,
+            _ -> "");
+    /** How many resources the store has handed out. */
+    private int read;
+
     /** The informer's store calls its index function in the middle of an update, which is when another thread may read. */
     @Test
     void aResourceIsListedWhileItIsUpdated() {
-        var view = new PrimaryResourceCache<>(ConfigMap.class, _ -> "");
         var sizes = new HashSet<Integer>();
         var store = new CacheImpl<ConfigMap>(Cache.NAMESPACE_INDEX, resource -> {
             sizes.add(view.list("a").size());
             return Cache.metaNamespaceIndexFunc(resource);
         }, Cache::metaNamespaceKeyFunc);
-        view.source(new EventSourceContext<>(new StoreReader(store), null, null, ConfigMap.class)).start();
-        store.put(in("a"));
-        store.put(in("b"));
+        var events = start(store);
+        Stream.of(in("a"), in("b")).forEach(resource -> {
+            store.put(resource);
+            events.onResourceCreated(resource);
+        });
         sizes.clear();
 
         store.put(in("a"));
@@ -39,15 +47,56 @@ class PrimaryResourceCacheTest {
         assertEquals(Set.of(1), sizes);
     }
 
+    @Test
+    void aNamespaceIsListedAndAllAreCountedWithoutReadingTheOthers() {
+        var store = new CacheImpl<ConfigMap>();
+        IntStream.range(0, 500).forEach(number -> store.put(in("team-" + number)));
+        start(store);
+        read = 0;
+
+        assertEquals(List.of(in("team-7")), view.list("team-7"));
+        assertEquals(500, view.size());
+        assertEquals(1, read);
+    }
+
+    @Test
+    void aLateDeletionDoesNotHideTheResourceThatHasTakenItsName() {
+        var store = new CacheImpl<ConfigMap>();
+        store.put(in("a"));
+        var events = start(store);
+
+        events.onResourceDeleted(in("a"));
+        assertEquals(1, view.list("a").size());
+
+        store.remove(in("a"));
+        events.onResourceDeleted(in("a"));
+        assertEquals(List.of(), view.list("a"));
+        assertEquals(0, view.size());
+    }
+
+    @SuppressWarnings("unchecked") // The source hears the events of its own kind.
+    private ResourceEventAware<ConfigMap> start(CacheImpl<ConfigMap> store) {
+        var source = view.source(new EventSourceContext<>(new StoreReader(store), null, null, ConfigMap.class));
+        source.start();
+        return (ResourceEventAware<ConfigMap>) source;
+    }
+
     private static ConfigMap in(String namespace) {
         return new ConfigMapBuilder().withNewMetadata().withName("one").withNamespace(namespace).endMetadata().build();
     }
 
     /** Reads the store as the SDK does. */
-    private record StoreReader(CacheImpl<ConfigMap> store) implements IndexerResourceCache<ConfigMap> {
+    private final class StoreReader implements IndexerResourceCache<ConfigMap> {
+        private final CacheImpl<ConfigMap> store;
+
+        StoreReader(CacheImpl<ConfigMap> store) {
+            this.store = store;
+        }
+
         @Override
         public Optional<ConfigMap> get(ResourceID id) {
-            return list(one -> ResourceID.fromResource(one).equals(id)).findFirst();
+            read++;
+            return Optional.ofNullable(store.getByKey(id.getNamespace().orElseThrow() + "/" + id.getName()));
         }
 
         @Override
@@ -57,6 +106,7 @@ class PrimaryResourceCacheTest {
 
         @Override
         public Stream<ConfigMap> list(Predicate<ConfigMap> predicate) {
+            read += store.list().size();
             return store.list().stream().filter(predicate);
         }
 
