@@ -99,6 +99,32 @@ class RealImagesIT {
     }
 
     @Test
+    void aScriptInAnImageWithoutTheAgentHasItsLogAsItsResult() {
+        prints("""
+                create SwarmTask logged "task: echo result, executorImage: 'local/busybox:1'"
+                ended logged
+                k get swarmtask logged -o 'jsonpath=[{.status.result}]'
+                """,
+                "Completed:", "[result]");
+    }
+
+    /** If Kubernetes waited for half of the gateway's grace period, the namespace would stay for up to five minutes. */
+    @Test
+    void aModelGatewayDoesNotHoldUpTheDeletionOfItsNamespace() {
+        prints("""
+                k() { kubectl -n short-lived "$@"; }
+                kubectl create namespace short-lived
+                k apply -f - <<<"{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: idle}, spec: {topology: mesh,
+                  replicas: 1, hiveMind: {replicas: 1}, neural: {enabled: false}, agentTemplate: {llm: {endpoint: 'http://127.0.0.1:1/v1', model: none}}}}"
+                k wait --for=create deployment/idle-model-gateway --timeout=2m
+                k rollout status deployment/idle-model-gateway --timeout=4m
+                SECONDS=0
+                kubectl delete namespace short-lived --timeout=90s && echo "gone after $SECONDS s"
+                """,
+                "successfully rolled out", "gone after");
+    }
+
+    @Test
     void anImageWithoutGlibcIsNamedAsTheCause() {
         prints("""
                 trap 'k delete swarmagent small; template null' EXIT

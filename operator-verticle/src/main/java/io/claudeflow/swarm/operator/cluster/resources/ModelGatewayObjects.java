@@ -23,7 +23,10 @@ import java.util.Optional;
 
 /** Objects of a swarm's model gateway. If the spec drops its language models, the gateway is scaled to 0. */
 final class ModelGatewayObjects {
-    /** How long a stopping pod waits for its calls in flight. The providers' SDKs wait as long for an answer. */
+    /**
+     * How long a stopping pod waits for its calls in flight. The providers' SDKs wait as long for an answer. {@code DrainingPodReconciler} keeps
+     * this from delaying the deletion of a namespace.
+     */
     private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(10);
 
     private ModelGatewayObjects() {}
