@@ -80,8 +80,8 @@ public final class ImageTable {
         images.put(Image.repository(Images.LLAMA_SERVER), new Image.Program(LLAMA_SERVER, () -> programs
                 .find(LLAMA_SERVER)
                 .orElseThrow(() -> new SwarmException(ErrorCode.UNAVAILABLE, "there is no " + LLAMA_SERVER
-                        + " on the PATH: install llama.cpp, for"
-                        + " example with 'brew install llama.cpp' or 'conda install -c conda-forge llama.cpp', and start the swarm again")),
+                        + " on the PATH: install llama.cpp with 'brew install llama.cpp', or unpack a release from"
+                        + " https://github.com/ggml-org/llama.cpp/releases and add its folder to the PATH; then start the swarm again")),
                 List.of()));
         for (var backend : MemoryBackend.values()) {
             var program = backend.server().program();
