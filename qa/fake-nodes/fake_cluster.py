@@ -81,7 +81,8 @@ class FakeCluster:
         if connection is None:
             context = ssl.create_default_context(cafile=self.folder / "certs/apiserver.crt")
             connection = self.connections.own = http.client.HTTPSConnection("127.0.0.1", self.port, context=context)
-        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json", "Accept": accept}
+        sent = "application/merge-patch+json" if method == "PATCH" else "application/json"
+        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": sent, "Accept": accept}
         connection.request(method, url, None if body is None else json.dumps(body), headers)
         response = connection.getresponse()
         content = response.read()
