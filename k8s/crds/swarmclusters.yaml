@@ -2589,6 +2589,16 @@ spec:
                     required:
                     - url
                     type: object
+                  serviceMesh:
+                    description: 'The service mesh that the swarm''s pods are part
+                      of: istio (with sidecars), istio-ambient or linkerd. The operator
+                      adapts the pods, the Services and the NetworkPolicies to it.
+                      Default: none.'
+                    enum:
+                    - istio
+                    - istio-ambient
+                    - linkerd
+                    type: string
                   tcpBridge:
                     description: Whether event-bus clients may also connect over TCP,
                       on port 7449 of the hive-mind. Default false.

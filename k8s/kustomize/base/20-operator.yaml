@@ -81,3 +81,5 @@ spec:
   policyTypes: [Ingress]
   ingress:
   - ports: [{port: 8080, protocol: TCP}]
+  # In Linkerd and in Istio's ambient mode, a request for them arrives at these ports.
+  - ports: [{port: 4143, protocol: TCP}, {port: 15008, protocol: TCP}]

@@ -46,7 +46,7 @@ public final class AccessObjects {
                 binding(names.operatorAccount(), "Role", names.operatorAccount())));
         Stream.of(Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL, Labels.MODEL_GATEWAY, Labels.LLM,
                 Labels.AUTOSCALER, Labels.BACKUP)
-                .filter(component -> !PodSettings.of(cluster, component).serviceAccountAnnotations().isEmpty())
+                .filter(component -> PodSettings.of(cluster, component).needsAccount())
                 .forEach(component -> desired.add(account(names.account(component), component)));
         if (leaseRole != null) {
             desired.add(binding(names.operatorLease(), CLUSTER_ROLE, leaseRole));

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.spec.AgentPlan;
 import io.claudeflow.swarm.operator.shared.spec.AgentTypeAllocation;
+import io.claudeflow.swarm.operator.shared.spec.MeshProxy;
 import io.claudeflow.swarm.operator.shared.spec.PodSettings;
 import io.claudeflow.swarm.operator.shared.spec.WarmAgents;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -25,6 +26,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
@@ -112,8 +114,14 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
                 Stream.concat(counted.remove().stream(), warm.remove().stream()).toList(), wanted);
     }
 
-    /** Applies the user's settings for pods. The claim template of a StatefulSet cannot change, so it keeps its storage class. */
+    /** Applies the user's settings for pods and for a service mesh. The claim template of a StatefulSet cannot change, so it keeps its storage class. */
     private static void customize(HasMetadata object, SwarmCluster cluster, ObservedResources observed) {
+        if (object instanceof Service service && MeshProxy.of(cluster.getSpec()).isPresent()) {
+            // Istio routes HTTP by its host name, and so does not recognise a request to the address of one pod.
+            service.getSpec()
+                    .getPorts()
+                    .forEach(port -> port.setAppProtocol(Objects.requireNonNullElse(port.getAppProtocol(), "tcp")));
+        }
         template(object).forEach(template -> {
             var settings = PodSettings.of(cluster,
                     Objects.requireNonNull(template.getMetadata().getLabels().get(Labels.COMPONENT)));

@@ -9,9 +9,11 @@ import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.operator.shared.spec.MeshProxy;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRuleBuilder;
@@ -24,6 +26,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPortBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +36,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class NetworkObjects {
     private static final int DNS = 53;
+    private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
     private static final List<String> WORKERS = List.of(Labels.AGENT, Labels.JOB);
 
     private final SwarmCluster cluster;
     private final ClusterNames names;
+    private final Optional<MeshProxy> proxy;
     private final List<AllowedTraffic> allowed = new ArrayList<>();
 
     /** A port of a component and the peers that may connect to it. */
@@ -45,6 +50,7 @@ final class NetworkObjects {
     NetworkObjects(SwarmCluster cluster, ClusterNames names) {
         this.cluster = cluster;
         this.names = names;
+        this.proxy = MeshProxy.of(cluster.getSpec());
     }
 
     List<HasMetadata> desired(ObservedResources observed) {
@@ -81,6 +87,7 @@ final class NetworkObjects {
             open(Labels.LLM, MeshPorts.LLM, Labels.MODEL_GATEWAY, Labels.NEURAL);
             components.add(Labels.LLM);
         }
+        proxy.ifPresent(mesh -> serviceMesh(mesh, components));
         return components.stream().map(this::policy).toList();
     }
 
@@ -118,12 +125,40 @@ final class NetworkObjects {
         }
     }
 
-    private void metrics(List<String> components) {
+    /**
+     * Opens a tunnel to those who may reach a port behind it. A tunnel leads to every port of its pod, so it is never opened to all pods of the
+     * cluster merely because these may read metrics by default.
+     */
+    private void serviceMesh(MeshProxy mesh, List<String> components) {
+        var monitoring = cluster.getSpec().monitoring();
+        boolean namedReaders = monitoring != null && monitoring.from() != null;
+        for (var traffic : List.copyOf(allowed)) {
+            if (namedReaders || !isMetrics(traffic)) {
+                mesh.tunnel(traffic.port())
+                        .ifPresent(port -> allowed.add(new AllowedTraffic(traffic.component(), port, traffic.from())));
+            }
+        }
+        var readers = metricsReaders();
+        for (var component : readers.isEmpty() ? List.<String>of() : components) {
+            mesh.sidecarMetrics().forEach(port -> allowed.add(new AllowedTraffic(component, port, readers)));
+        }
+    }
+
+    private boolean isMetrics(AllowedTraffic traffic) {
+        return traffic.port() == MeshPorts.OPERATOR_MONITORING
+                || traffic.port() == MetricsPort.of(cluster.getSpec()).number();
+    }
+
+    private List<NetworkPolicyPeer> metricsReaders() {
         var monitoring = cluster.getSpec().monitoring();
         if (monitoring != null && !monitoring.on()) {
-            return;
+            return List.of();
         }
-        var readers = monitoring == null || monitoring.from() == null ? List.of(anybody()) : monitoring.from();
+        return monitoring == null || monitoring.from() == null ? List.of(anybody()) : monitoring.from();
+    }
+
+    private void metrics(List<String> components) {
+        var readers = metricsReaders();
         int port = MetricsPort.of(cluster.getSpec()).number();
         // A rule without peers would allow everybody.
         for (var component : readers.isEmpty() ? List.<String>of() : components) {
@@ -168,7 +203,7 @@ final class NetworkObjects {
 
     private static NetworkPolicyPeer clusterDns() {
         return new NetworkPolicyPeerBuilder().withNewNamespaceSelector()
-                .addToMatchLabels("kubernetes.io/metadata.name", "kube-system")
+                .addToMatchLabels(NAMESPACE_NAME, "kube-system")
                 .endNamespaceSelector()
                 .withNewPodSelector()
                 .addToMatchLabels("k8s-app", "kube-dns")
@@ -189,6 +224,13 @@ final class NetworkObjects {
                 .endPodSelector()
                 .withIngress(ingress(component))
                 .withPolicyTypes("Ingress");
+        var kubelet = proxy.stream()
+                .flatMap(mesh -> mesh.probeSources().stream())
+                .map(range -> new NetworkPolicyPeerBuilder().withNewIpBlock().withCidr(range).endIpBlock().build())
+                .toList();
+        if (!kubelet.isEmpty()) {
+            policy.addNewIngress().withFrom(kubelet).endIngress();
+        }
         var egress = WORKERS.contains(component) ? egress() : null;
         if (egress != null) {
             policy.withEgress(egress).addToPolicyTypes("Egress");
@@ -201,6 +243,7 @@ final class NetworkObjects {
         var byPeers = new LinkedHashMap<List<NetworkPolicyPeer>, List<NetworkPolicyPort>>();
         allowed.stream()
                 .filter(traffic -> traffic.component().equals(component))
+                .distinct()
                 .forEach(traffic -> byPeers.computeIfAbsent(traffic.from(), _ -> new ArrayList<>())
                         .add(port(traffic.port())));
         return byPeers.entrySet()
@@ -227,11 +270,26 @@ final class NetworkObjects {
                 .map(traffic -> new NetworkPolicyEgressRuleBuilder().withTo(pods(traffic.component()))
                         .withPorts(port(traffic.port()))
                         .build())
+                .distinct()
                 .forEach(rules::add);
+        proxy.flatMap(MeshProxy::controlPlane).map(NetworkObjects::towards).ifPresent(rules::add);
         if (asked.rules() != null) {
             rules.addAll(asked.rules());
         }
         return rules;
+    }
+
+    private static NetworkPolicyEgressRule towards(MeshProxy.ControlPlane plane) {
+        return new NetworkPolicyEgressRuleBuilder().addNewTo()
+                .withNewNamespaceSelector()
+                .addToMatchLabels(NAMESPACE_NAME, plane.namespace())
+                .endNamespaceSelector()
+                .withNewPodSelector()
+                .withMatchExpressions(new LabelSelectorRequirement(plane.label(), "In", plane.values()))
+                .endPodSelector()
+                .endTo()
+                .withPorts(plane.ports().stream().map(NetworkObjects::port).toList())
+                .build();
     }
 
     private static NetworkPolicyPort port(int number) {

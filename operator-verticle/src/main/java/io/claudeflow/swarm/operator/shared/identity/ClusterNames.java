@@ -151,7 +151,7 @@ public record ClusterNames(String namespace, String cluster) {
         return cluster + "-job";
     }
 
-    /** The ServiceAccount of a component that has one only for its annotations. */
+    /** The ServiceAccount of a component that has one only for its annotations, or for a service mesh. */
     public String account(String component) {
         return cluster + "-" + component;
     }

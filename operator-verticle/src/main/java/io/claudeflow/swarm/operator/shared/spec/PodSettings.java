@@ -70,12 +70,20 @@ public final class PodSettings {
         return merged(PodsSpec::serviceAccountAnnotations);
     }
 
+    /** Whether the pods need a ServiceAccount even if they use no token: for its annotations, or as a service's identity in a service mesh. */
+    public boolean needsAccount() {
+        return !serviceAccountAnnotations().isEmpty()
+                || MeshProxy.of(cluster).isPresent() && !component.equals(Labels.JOB);
+    }
+
     public Map<String, String> labels() {
         return merged(PodsSpec::labels);
     }
 
     public Map<String, String> annotations() {
-        return merged(PodsSpec::annotations);
+        var annotations = merged(PodsSpec::annotations);
+        MeshProxy.of(cluster).ifPresent(proxy -> proxy.annotate(annotations, component));
+        return annotations;
     }
 
     public Map<String, Quantity> requests() {
@@ -98,7 +106,7 @@ public final class PodSettings {
         if (PodParts.podSecurity().equals(pod.getSecurityContext())) {
             first(PodsSpec::securityContext).map(PodSettings::restricted).ifPresent(pod::setSecurityContext);
         }
-        if (pod.getServiceAccountName() == null && !serviceAccountAnnotations().isEmpty()) {
+        if (pod.getServiceAccountName() == null && needsAccount()) {
             pod.setServiceAccountName(names.account(component));
         }
 

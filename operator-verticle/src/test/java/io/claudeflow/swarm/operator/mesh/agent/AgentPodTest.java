@@ -16,10 +16,17 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /** Golden tests for a SwarmAgent: its desired Pod, the next action and its status, with and without an existing Pod and connection. */
-class AgentPodTest {
+public class AgentPodTest {
     private static final SwarmClusterSpec PLAIN = KubernetesClients.JSON.unmarshal("{\"topology\": \"mesh\"}",
             SwarmClusterSpec.class);
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
+
+    /** The pod of an agent in that swarm. */
+    public static Pod podIn(SwarmClusterSpec cluster) {
+        var agent = KubernetesClients.JSON.unmarshal("metadata: {name: a, uid: u}\nspec: {type: coder}",
+                SwarmAgent.class);
+        return AgentPod.desired(agent, Golden.SWARM, Golden.IMAGES, cluster);
+    }
 
     @TestFactory
     Stream<DynamicTest> desired() {

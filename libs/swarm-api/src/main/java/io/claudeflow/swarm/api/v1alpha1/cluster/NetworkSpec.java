@@ -34,7 +34,16 @@ public record NetworkSpec(
         @JsonPropertyDescription("Certificate authorities that these connections trust in addition to the public ones.") //
         @Nullable TrustedCaSpec trustedCa,
         @JsonPropertyDescription("The name servers that agents and Jobs may reach if egress is not open: any (default), or cluster, the pods k8s-app=kube-dns in kube-system.") //
-        @Nullable Dns dns) {
+        @Nullable Dns dns,
+        @JsonPropertyDescription("The service mesh that the swarm's pods are part of: istio (with sidecars), istio-ambient or linkerd."
+                + " The operator adapts the pods, the Services and the NetworkPolicies to it. Default: none.") //
+        @Nullable ServiceMesh serviceMesh) {
+
+    /** Without a service mesh. */
+    public NetworkSpec(@Nullable EgressSpec egress, @Nullable IngressSpec ingress, @Nullable Boolean tcpBridge,
+            @Nullable ProxySpec proxy, @Nullable TrustedCaSpec trustedCa, @Nullable Dns dns) {
+        this(egress, ingress, tcpBridge, proxy, trustedCa, dns, null);
+    }
 
     /** With any name server. */
     public NetworkSpec(@Nullable EgressSpec egress, @Nullable IngressSpec ingress, @Nullable Boolean tcpBridge,
@@ -61,6 +70,18 @@ public record NetworkSpec(
     public enum Dns {
         ANY,
         CLUSTER;
+
+        @JsonValue
+        public String word() {
+            return EnumWords.lower(this);
+        }
+    }
+
+    /** A service mesh, in one of its modes. */
+    public enum ServiceMesh {
+        ISTIO,
+        ISTIO_AMBIENT,
+        LINKERD;
 
         @JsonValue
         public String word() {
