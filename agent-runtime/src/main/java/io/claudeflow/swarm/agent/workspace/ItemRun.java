@@ -88,8 +88,7 @@ public final class ItemRun {
 
     /** Whether it is a document or a row of {@code swarm extract}. */
     public boolean isOfExtract() {
-        var reuse = settings.reuse();
-        return isItem() && reuse != null && reuse.startsWith(ItemSettings.EXTRACT_PREFIX);
+        return isItem() && settings.extracts();
     }
 
     public boolean reuses() {

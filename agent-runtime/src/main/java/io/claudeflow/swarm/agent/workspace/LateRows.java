@@ -19,7 +19,6 @@ public final class LateRows {
             return false;
         }
         var settings = ItemSettings.of(assign.getAgentFields());
-        return settings.each().data() != null && settings.reuse() != null
-                && settings.reuse().startsWith(ItemSettings.EXTRACT_PREFIX);
+        return settings.each().data() != null && settings.extracts();
     }
 }

@@ -25,6 +25,7 @@ class LateRowsTest {
         assertFalse(LateRows.include(step("10001", ROWS).setFresh(true).build()));
         assertFalse(LateRows.include(step("10001", ROWS.replace("data", "pattern")).build()));
         assertFalse(LateRows.include(step("10001", ROWS.replace("extract-", "mine-")).build()));
+        assertFalse(LateRows.include(step("10001", ROWS.replace("0123456789abcdef", "mine")).build()));
         assertFalse(LateRows.include(step("10001", "").build()));
     }
 }

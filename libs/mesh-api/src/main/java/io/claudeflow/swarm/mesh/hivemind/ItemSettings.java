@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public record ItemSettings(Each each, @Nullable String reuse) {
     /** {@code swarm extract} keeps its answers under this prefix and 16 hexadecimal digits. */
     public static final String EXTRACT_PREFIX = "extract-";
 
+    private static final Pattern EXTRACT_NAME = Pattern.compile(EXTRACT_PREFIX + "[0-9a-f]{16}");
     private static final Each PLAIN = new Each(null, null, null, null);
     private static final ItemSettings NONE = new ItemSettings(PLAIN, null);
 
@@ -73,9 +75,14 @@ public record ItemSettings(Each each, @Nullable String reuse) {
         return Boolean.TRUE.equals(each.sources());
     }
 
+    /** Whether the items are the documents or rows of {@code swarm extract}. A user's own name for kept results may begin like theirs. */
+    public boolean extracts() {
+        return reuse != null && EXTRACT_NAME.matcher(reuse).matches();
+    }
+
     /** Whether the items are the documents of {@code swarm extract}. Those with the same bytes share one answer. */
     public boolean extractsDocuments() {
-        return reuse != null && reuse.matches(EXTRACT_PREFIX + "[0-9a-f]{16}") && isolated() != null;
+        return extracts() && isolated() != null;
     }
 
     public boolean none() {
