@@ -92,8 +92,7 @@ public final class InputBatches {
     private void readText(Path file, Charset charset) throws IOException {
         String head;
         try (var text = new NormalizedText(Files.newBufferedReader(file, charset))) {
-            var start = new char[HEAD_SIZE];
-            head = new String(start, 0, Math.max(0, text.read(start)));
+            head = head(text);
         }
         try (var text = new NormalizedText(Files.newBufferedReader(file, charset))) {
             if (InputTable.isJson(head)) {
@@ -102,6 +101,17 @@ public final class InputBatches {
                 readCells(head, text);
             }
         }
+    }
+
+    /** The beginning of the text, with {@link #HEAD_SIZE} characters after any blank lines. */
+    private static String head(Reader text) throws IOException {
+        var chunk = new char[HEAD_SIZE];
+        var head = "";
+        int count;
+        while (head.stripLeading().length() < HEAD_SIZE && (count = text.read(chunk)) > 0) {
+            head = (head.isBlank() && !head.isEmpty() ? "\n" : head) + new String(chunk, 0, count);
+        }
+        return head;
     }
 
     private void readJson(String head, Reader text) {

@@ -61,6 +61,14 @@ class InputBatchesTest {
     }
 
     @Test
+    void looksPastAnyNumberOfBlankLines() throws IOException {
+        for (int lines : List.of(InputBatches.HEAD_SIZE - 2, 2 * InputBatches.HEAD_SIZE + 5)) {
+            assertSame("\n".repeat(lines) + "name;n\n" + rows("#;1", "\n"), StandardCharsets.UTF_8);
+            assertSame("\n".repeat(lines) + rows("{\"a\": \"#\"}", "\n"), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
     void readsJsonInBatches() throws IOException {
         assertEquals(1, assertSame(rows("{\"a\": \"#\"}", "\n") + "\n\n{\"late\": 1}", StandardCharsets.UTF_8));
         assertEquals(1, assertSame("[" + rows("{\"a\": \"#\"}", ",") + "]", StandardCharsets.UTF_8));
