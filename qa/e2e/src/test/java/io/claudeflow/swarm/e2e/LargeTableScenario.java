@@ -38,6 +38,7 @@ final class LargeTableScenario {
                         .formatted(ScriptedProvider.KEY, provider.llm()));
         try {
             theDocumentsOfEndedPartsGiveWay();
+            aChoiceByPhaseSparesAnUnfinishedTable();
             aLackOfRoomStopsTheTable();
         } finally {
             terminal.ok("kubectl delete namespace large-table --wait=false");
@@ -57,6 +58,20 @@ final class LargeTableScenario {
         assertEquals("595", terminal.value("jq -s 'map(.number) | add' t.jsonl"));
         assertEquals("26", terminal.value("grep -c 'is damaged' t.jsonl"));
         assertEquals(26, provider.served.size(), "the duplicate in the last part is not paid for");
+    }
+
+    private void aChoiceByPhaseSparesAnUnfinishedTable() {
+        terminal.ok("""
+                for part in 1 2; do
+                  k apply -f - <<<"---
+                {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, spec: {task: 'true', suspend: $([ $part = 2 ] && echo true || echo false)},
+                 metadata: {name: open-$part, labels: {swarm.claudeflow.io/table: open}, annotations: {swarm.claudeflow.io/part: $part/2}}}"
+                done
+                k wait --for=jsonpath={.status.phase}=Completed --timeout=1m swarmtask/open-1
+                swarm task delete -n large-table --phase Completed --dry-run
+                """).says("open-1 stays, because its table has not ended").doesNotSay("open-1 deleted");
+        terminal.ok("swarm task delete -n large-table --selector swarm.claudeflow.io/table=open")
+                .says("open-1 deleted", "open-2 deleted");
     }
 
     /** The inputs of tasks that are no jobs do not give way. */

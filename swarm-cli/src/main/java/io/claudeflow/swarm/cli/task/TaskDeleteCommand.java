@@ -8,13 +8,16 @@ import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.task.client.TablePart;
+import io.claudeflow.swarm.cli.task.client.TaskEnd;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,7 +77,7 @@ public final class TaskDeleteCommand implements Callable<Integer> {
                             .stream()
                             .filter(task -> !task.json().path("spec").has("schedule"))
                     : names.stream().map(tasks::get);
-            var chosen = candidates.filter(task -> matches(TaskRow.ofResource(task, ""))).toList();
+            var chosen = withoutPartsInUse(candidates.toList());
             for (var task : chosen) {
                 if (!dryRun) {
                     tasks.delete(task);
@@ -101,6 +104,26 @@ public final class TaskDeleteCommand implements Callable<Integer> {
             }
             return ExitCode.OK;
         }
+    }
+
+    /** Deleting a part cancels its table, so a choice by phase or age spares the parts of a table whose work goes on. */
+    private List<KubeObject> withoutPartsInUse(List<KubeObject> listed) {
+        var byMatch = listed.stream().collect(Collectors.partitioningBy(task -> matches(TaskRow.ofResource(task, ""))));
+        var inUse = byMatch.getOrDefault(false, List.of())
+                .stream()
+                .filter(task -> TaskEnd.of(task).isEmpty())
+                .flatMap(task -> TablePart.of(task).stream())
+                .map(TablePart::table)
+                .collect(Collectors.toSet());
+        var chosen = new ArrayList<KubeObject>();
+        for (var task : byMatch.getOrDefault(true, List.of())) {
+            if (TablePart.of(task).filter(part -> inUse.contains(part.table())).isPresent()) {
+                context.terminal().say("swarmtask/" + task.name() + " stays, because its table has not ended.");
+            } else {
+                chosen.add(task);
+            }
+        }
+        return chosen;
     }
 
     private boolean matches(TaskRow task) {
