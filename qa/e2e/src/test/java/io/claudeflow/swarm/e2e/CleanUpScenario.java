@@ -84,7 +84,10 @@ final class CleanUpScenario {
         Awaitility.await("the ledger has dropped the first table")
                 .untilAsserted(() -> terminal
                         .run("""
-                                curl -s -H "Authorization: Bearer $(s token)" "$(s endpoint hivemind)/v1/tasks/$(k get swarmtask %s -o jsonpath={.metadata.uid})/conversations"
+                                url=$(s endpoint hivemind) where=()
+                                # Only pods can resolve the name of a Service.
+                                [[ $url != *.svc:* ]] || where=(k exec small-hivemind-0 --) url=${url%%%%//*}//localhost:${url##*:}
+                                "${where[@]}" curl -sSk -H "Authorization: Bearer $(s token)" "$url/v1/tasks/$(k get swarmtask %s -o jsonpath={.metadata.uid})/conversations"
                                 """
                                 .formatted(table))
                         .says("there is no task"));
