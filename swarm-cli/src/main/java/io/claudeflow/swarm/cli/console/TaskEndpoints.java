@@ -266,11 +266,6 @@ final class TaskEndpoints {
     }
 
     private Object cancel(NamedTask named) throws InterruptedException {
-        if (named.resource() != null && TablePart.of(named.resource()).isPresent()) {
-            TablePart.markCancelled(swarm.api(), named.resource(), true);
-            TablePart.all(swarm.api(), named.resource()).forEach(part -> tasks.cancel(part.name()));
-            return Map.of("cancelled", true);
-        }
         return named.resource() == null
                 ? swarm.post(named.path() + "/cancel", JsonNodeFactory.instance.objectNode())
                 : Map.of("cancelled", tasks.cancel(named.name()));

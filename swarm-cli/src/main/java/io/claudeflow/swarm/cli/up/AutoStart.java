@@ -24,8 +24,6 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import io.claudeflow.swarm.local.kubelet.Isolation;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -224,7 +222,6 @@ public record AutoStart(CommandContext context, DataDirectory data) {
     }
 
     private static LiveDisplay silent(KubeApi api, Board board) {
-        var nowhere = new PrintStream(OutputStream.nullOutputStream());
-        return new LiveDisplay(api, new Terminal(nowhere, nowhere, false, false, 24, 80), board, System.nanoTime());
+        return new LiveDisplay(api, Terminal.silent(), board, System.nanoTime());
     }
 }
