@@ -40,7 +40,7 @@ public record CarryOver(KubeApi api, KubeObject from, KubeObject to, Terminal te
 
     /** Returns whether the cluster has got a model, for which its pods restart. */
     public boolean model() {
-        if (to.map("metadata.annotations").containsKey(ModelSetting.CARRIED_FROM) || !ModelSetting.exists(from)) {
+        if (hasModels(to) || !ModelSetting.exists(from)) {
             return false;
         }
         boolean carried = new ModelSetting(api).carry(from, to);
@@ -61,9 +61,8 @@ public record CarryOver(KubeApi api, KubeObject from, KubeObject to, Terminal te
 
     /** Warns if it fails, because the cluster works without. */
     public void memory() throws InterruptedException {
-        var marks = to.map("metadata.annotations");
         try {
-            if (marks.containsKey(ENTRIES)) {
+            if (hasEntries(to)) {
                 report(Map.of("corrected item", corrections(to)));
             } else if (hasMemory(from) && !hasMemory(to)) {
                 terminal.warn(to.name() + " has no memory, so the kept answers and corrections stay in " + from.name()
@@ -103,10 +102,9 @@ public record CarryOver(KubeApi api, KubeObject from, KubeObject to, Terminal te
     /** The tables of the earlier cluster can still be corrected, so each job looks for new corrections. */
     private int corrections(KubeObject ready) throws InterruptedException {
         var now = Instant.now();
-        var last = to.map("metadata.annotations").get(CORRECTIONS);
         try (var source = ServiceOptions.memory(api, from)) {
             var earlier = new CorrectionStore(source, api.person())
-                    .since(last == null ? Instant.EPOCH : Instant.parse(last));
+                    .since(hasCorrectionsUntil(to));
             if (!earlier.isEmpty()) {
                 try (var target = ServiceOptions.memory(api, ready)) {
                     new CorrectionStore(target, api.person()).add(earlier);
@@ -132,6 +130,19 @@ public record CarryOver(KubeApi api, KubeObject from, KubeObject to, Terminal te
         var patch = JsonNodeFactory.instance.objectNode();
         patch.withObject("/metadata/annotations").put(annotation, time.toString());
         var _ = api.patch(TaskPaths.clusters(to.namespace()) + "/" + to.name(), patch);
+    }
+
+    static boolean hasModels(KubeObject cluster) {
+        return cluster.map("metadata.annotations").containsKey(ModelSetting.CARRIED_FROM);
+    }
+
+    static boolean hasEntries(KubeObject cluster) {
+        return cluster.map("metadata.annotations").containsKey(ENTRIES);
+    }
+
+    static Instant hasCorrectionsUntil(KubeObject cluster) {
+        var time = cluster.map("metadata.annotations").get(CORRECTIONS);
+        return time == null ? Instant.EPOCH : Instant.parse(time);
     }
 
     private static boolean hasMemory(KubeObject cluster) {
