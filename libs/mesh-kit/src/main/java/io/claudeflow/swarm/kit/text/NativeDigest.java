@@ -15,14 +15,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * SHA-1 and SHA-256 from the system's OpenSSL. Only Java's second compiler uses the processor's instructions for them, and the launcher turns that
  * one off, so Java's own code takes ten times as long.
  */
 public final class NativeDigest extends MessageDigest {
-    /** For less, loading the library takes longer than it saves. */
-    private static final long MIN_BYTES = 1 << 20;
+    /** Until a process has hashed so much, loading the library takes longer than it saves. */
+    private static final long MIN_TOTAL_BYTES = 1 << 20;
+    /** For less, the calls take longer than they save. */
+    private static final long MIN_BYTES = 4 << 10;
+    private static final AtomicLong TOTAL_BYTES = new AtomicLong();
     /** The garbage collector has to wait for a call. */
     private static final int MAX_CALL_BYTES = 1 << 20;
     private static final List<String> LIBRARIES = List.of("libcrypto.so.3", "libcrypto.so.1.1");
@@ -47,7 +51,7 @@ public final class NativeDigest extends MessageDigest {
      * @param bytes about how much content it will get
      */
     public static MessageDigest of(String algorithm, long bytes) {
-        var functions = bytes < MIN_BYTES
+        var functions = bytes < MIN_BYTES || TOTAL_BYTES.addAndGet(Math.min(bytes, MIN_TOTAL_BYTES)) < MIN_TOTAL_BYTES
                 ? Optional.<Functions>empty()
                 : LOADED.computeIfAbsent(algorithm, NativeDigest::load);
         return functions.isPresent() ? new NativeDigest(algorithm, functions.get()) : ofJava(algorithm);

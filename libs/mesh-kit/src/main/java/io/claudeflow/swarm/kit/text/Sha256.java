@@ -19,7 +19,7 @@ public final class Sha256 {
 
     /** Reads a stream to its end, and closes it. */
     public static String hex(InputStream content) throws IOException {
-        try (var in = new DigestInputStream(content, digest())) {
+        try (var in = new DigestInputStream(content, digest(content.available()))) {
             in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest());
         }
