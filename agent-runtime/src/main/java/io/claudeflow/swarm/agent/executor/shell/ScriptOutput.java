@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.executor.shell;
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.kit.text.CauseLines;
+import io.claudeflow.swarm.kit.text.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

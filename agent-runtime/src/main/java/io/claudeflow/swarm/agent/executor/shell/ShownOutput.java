@@ -2,6 +2,7 @@ package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.kit.text.SecretMask;
+import io.claudeflow.swarm.kit.text.TerminalText;
 import io.claudeflow.swarm.sandbox.StepFolder;
 import io.claudeflow.swarm.workspace.files.ConfinedFile;
 import io.claudeflow.swarm.workspace.files.Folder;

@@ -1,11 +1,11 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.kit.text;
 
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Turns the output of a command into what a terminal would show, and shortens it. Pure. */
-final class TerminalText {
+public final class TerminalText {
     private static final Pattern ESCAPE = Pattern
             .compile("\\e(?:\\[[0-?]*+[ -/]*+[@-~]|\\][^\\a\\e\\n]*+(?:\\a|\\e\\\\)|[ -/]*+[0-~])");
     /** These sequences clear a line or go to its beginning, after which a progress bar draws it again. */
@@ -23,14 +23,14 @@ final class TerminalText {
      *
      * @param firstLine the first line, counted from 1, of which something is left out
      */
-    record Cut(String head, String tail, long firstLine, long lastLine, long lines) {
-        String with(String mark) {
+    public record Cut(String head, String tail, long firstLine, long lastLine, long lines) {
+        public String with(String mark) {
             return head + (head.endsWith("\n") ? "" : "\n") + "[... " + mark + " ...]\n" + tail;
         }
     }
 
     /** Removes colours and other escape sequences. Of a line that was overwritten, only its last state remains. */
-    static String of(String output) {
+    public static String of(String output) {
         if (!CONTROL.matcher(output).find()) {
             return output;
         }
@@ -89,7 +89,7 @@ final class TerminalText {
     }
 
     /** Keeps about half of {@code maxChars} at each end, in whole lines unless they are very long. Empty: the text fits. */
-    static Optional<Cut> cut(String text, int maxChars) {
+    public static Optional<Cut> cut(String text, int maxChars) {
         if (text.length() <= maxChars) {
             return Optional.empty();
         }

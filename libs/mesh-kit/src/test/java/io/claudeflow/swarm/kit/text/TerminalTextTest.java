@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.executor.shell;
+package io.claudeflow.swarm.kit.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
