@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.forges;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,12 @@ public interface Reviews {
             List<String> labels, String branch, String tip, String base, boolean fromFork, String version) {
         public boolean hasLabel(String label) {
             return labels.stream().anyMatch(label::equalsIgnoreCase);
+        }
+
+        /** With the tip that git has, which does not lag. */
+        public Pull at(String commit) {
+            return new Pull(number, url, state, title, description, author, own, opened, labels, branch, commit, base,
+                    fromFork, version);
         }
     }
 
@@ -59,8 +66,16 @@ public interface Reviews {
      */
     record Remark(String user, boolean bot, String path, int line, String text) {}
 
-    /** A commit status, a check or a job of CI. The description and the address may be empty. */
-    record FailedCheck(String name, String description, String url) {}
+    /**
+     * A commit status, a check or a job of CI. The description and the address may be empty.
+     *
+     * @param job its id for {@link #log}; 0 if the server's API has no job for it
+     */
+    record FailedCheck(String name, String description, String url, long job) {
+        public FailedCheck(String name, String description, String url) {
+            this(name, description, url, 0);
+        }
+    }
 
     /** @param warnings what the token may not read, so that failures can be missing */
     record Checks(List<FailedCheck> failed, List<String> warnings) {}
@@ -94,6 +109,9 @@ public interface Reviews {
 
     /** What has failed in its newest run for the tip of the pull request. */
     Checks failedChecks(Pull pull);
+
+    /** The end of the log of a job from {@link #failedChecks}, in at most that many bytes of UTF-8. It throws only at the token's rate limit. */
+    JobLog log(long job, int maxBytes, Duration timeout);
 
     /** The changes of the pull request as a unified diff. It has at most that many bytes of UTF-8, and is cut at the end of a line. */
     Diff diff(long number, int maxBytes);

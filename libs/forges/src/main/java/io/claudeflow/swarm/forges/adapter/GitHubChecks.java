@@ -7,7 +7,6 @@ import io.claudeflow.swarm.forges.Reviews.Checks;
 import io.claudeflow.swarm.forges.Reviews.FailedCheck;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,34 +18,66 @@ record GitHubChecks(RestApi repository, String commit) {
         var path = "/commits/" + RestApi.encode(commit);
         var failed = new ArrayList<FailedCheck>();
         var warnings = new ArrayList<String>();
-        read(path + "/status?per_page=100", "statuses").ifPresentOrElse(
-                statuses -> failed
-                        .addAll(failures(statuses.stream(), "/state", "/context", "/description", "/target_url")),
-                () -> warnings.add(
-                        "Failed commit statuses are unknown, because the token lacks the permission Commit statuses: read."));
+        repository.listIfAllowed(path + "/status?per_page=100", "/statuses")
+                .ifPresentOrElse(statuses -> statuses.stream()
+                        .filter(status -> FAILED.contains(text(status, "/state")))
+                        .forEach(status -> failed.add(new FailedCheck(text(status, "/context"),
+                                text(status, "/description"), text(status, "/target_url")))),
+                        () -> warnings.add(
+                                "Failed commit statuses are unknown, because the token lacks the permission Commit statuses: read."));
+        var runs = repository
+                .listIfAllowed("/actions/runs?per_page=100&head_sha=" + RestApi.encode(commit), "/workflow_runs");
         // A fine-grained token cannot have the permission Checks, but it can read the runs of Actions.
-        read(path + "/check-runs?per_page=100", "check_runs")
-                .map(runs -> failures(runs.stream(), "/conclusion", "/name", "/output/title", "/html_url"))
-                .or(() -> read("/actions/runs?per_page=100&head_sha=" + RestApi.encode(commit), "workflow_runs")
-                        .map(runs -> failures(RestReviews.newestByName(runs, "workflow_id"), "/conclusion", "/name",
-                                "/conclusion", "/html_url")))
+        repository.listIfAllowed(path + "/check-runs?per_page=100", "/check_runs")
+                .map(checks -> ofChecks(checks, runs.orElse(List.of())))
+                .or(() -> runs.map(this::ofRuns))
                 .ifPresentOrElse(failed::addAll,
                         () -> warnings.add(
                                 "Failed checks are unknown, because the token has neither the permission Checks: read nor Actions: read."));
         return new Checks(List.copyOf(failed), List.copyOf(warnings));
     }
 
-    /** Empty if the token may not read the list. */
-    private Optional<List<JsonNode>> read(String path, String field) {
-        return repository.read(path).status() == 403
-                ? Optional.empty()
-                : Optional.of(repository.list(path, "/" + field));
+    /** A job of Actions has the id of its check. The list has only the last attempt of a run, but also the runs that newer ones have replaced. */
+    private static List<FailedCheck> ofChecks(List<JsonNode> checks, List<JsonNode> runs) {
+        var replaced = runs.stream()
+                .filter(run -> isReplaced(run, runs))
+                .map(run -> run.path("check_suite_id"))
+                .toList();
+        return failures(checks).filter(check -> !replaced.contains(check.at("/check_suite/id")))
+                .map(check -> check(check, "/output/title", text(check, "/app/slug").equals("github-actions")))
+                .toList();
     }
 
-    private static List<FailedCheck> failures(Stream<JsonNode> items, String result, String name, String description,
-            String url) {
-        return items.filter(item -> FAILED.contains(text(item, result)))
-                .map(item -> new FailedCheck(text(item, name), text(item, description), text(item, url)))
+    /** A run that could not start has no jobs. One that is still going on may have a failed job already. */
+    private List<FailedCheck> ofRuns(List<JsonNode> runs) {
+        return runs.stream()
+                .filter(run -> text(run, "/head_sha").equals(commit) && !isReplaced(run, runs)
+                        && !Set.of("success", "skipped").contains(text(run, "/conclusion")))
+                .flatMap(run -> {
+                    var jobs = failures(repository
+                            .listIfAllowed("/actions/runs/" + run.path("id").asLong() + "/jobs?per_page=100", "/jobs")
+                            .orElse(List.of())).toList();
+                    return jobs.isEmpty()
+                            ? failures(List.of(run)).map(whole -> check(whole, "/conclusion", false))
+                            : jobs.stream().map(job -> check(job, "/conclusion", true));
+                })
                 .toList();
+    }
+
+    /** A workflow runs once for each event, such as a push and a pull request. A run whose jobs were all skipped has tested nothing. */
+    private static boolean isReplaced(JsonNode run, List<JsonNode> runs) {
+        return runs.stream()
+                .anyMatch(other -> other.path("id").asLong() > run.path("id").asLong()
+                        && !text(other, "/conclusion").equals("skipped")
+                        && Stream.of("workflow_id", "event").allMatch(key -> other.path(key).equals(run.path(key))));
+    }
+
+    private static Stream<JsonNode> failures(List<JsonNode> items) {
+        return items.stream().filter(item -> FAILED.contains(text(item, "/conclusion")));
+    }
+
+    private static FailedCheck check(JsonNode item, String description, boolean isJob) {
+        return new FailedCheck(text(item, "/name"), text(item, description), text(item, "/html_url"),
+                isJob ? item.path("id").asLong() : 0);
     }
 }

@@ -5,6 +5,8 @@ import static io.claudeflow.swarm.forges.adapter.RestForge.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.JobLog;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -142,6 +144,11 @@ final class GitHubReviews extends RestReviews {
     @Override
     public Checks failedChecks(Pull pull) {
         return new GitHubChecks(repository, pull.tip()).failed();
+    }
+
+    @Override
+    public JobLog log(long job, int maxBytes, Duration timeout) {
+        return new LogDownload(repository, "/actions/jobs/" + job + "/logs").read(maxBytes, timeout);
     }
 
     /** GitHub refuses to send a large diff as a whole, but lists its files. */

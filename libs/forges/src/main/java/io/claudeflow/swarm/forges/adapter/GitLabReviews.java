@@ -5,8 +5,9 @@ import static io.claudeflow.swarm.forges.adapter.RestForge.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.JobLog;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,34 +112,14 @@ final class GitLabReviews extends RestReviews {
         var _ = project.write("PUT", path(number) + "/notes/" + comment, Map.of("body", text));
     }
 
-    /** The statuses of a commit include the jobs of its pipelines. A pipeline for merged results runs on a commit of its own. */
     @Override
     public Checks failedChecks(Pull pull) {
-        var pipeline = project.get(path(pull.number())).path("head_pipeline");
-        var commits = text(pipeline, "/ref").equals("refs/merge-requests/" + pull.number() + "/merge")
-                ? List.of(pull.tip(), text(pipeline, "/sha"))
-                : List.of(pull.tip());
-        var statuses = new ArrayList<JsonNode>();
-        for (var commit : commits) {
-            var list = "/repository/commits/" + RestApi.encode(commit) + "/statuses?per_page=100";
-            if (project.read(list).status() == 403) {
-                return new Checks(List.of(), List.of(
-                        "Failed jobs are unknown, because CI/CD is turned off for the project, or hidden from the token's user."));
-            }
-            statuses.addAll(project.list(list));
-        }
-        return new Checks(newestByName(statuses, "name")
-                .filter(status -> text(status, "/status").equals("failed") && !status.path("allow_failure").asBoolean())
-                .map(status -> new FailedCheck(text(status, "/name"), text(status, "/description"),
-                        address(pull, status)))
-                .toList(), List.of());
+        return new GitLabChecks(project, pull).failed();
     }
 
-    /** A job of GitLab itself has no address in its status, so it gets that of its pipeline. */
-    private static String address(Pull pull, JsonNode status) {
-        return status.hasNonNull("target_url") || !status.hasNonNull("pipeline_id")
-                ? text(status, "/target_url")
-                : pull.url().replaceFirst("/merge_requests/\\d+$", "/pipelines/" + status.path("pipeline_id").asLong());
+    @Override
+    public JobLog log(long job, int maxBytes, Duration timeout) {
+        return new LogDownload(project, "/jobs/" + job + "/trace").read(maxBytes, timeout);
     }
 
     @Override

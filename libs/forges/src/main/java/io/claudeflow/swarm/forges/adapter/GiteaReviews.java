@@ -5,7 +5,8 @@ import static io.claudeflow.swarm.forges.adapter.RestForge.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.forges.ForgeException;
-import io.claudeflow.swarm.forges.RepositoryUrl;
+import io.claudeflow.swarm.forges.JobLog;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,14 +15,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The pull requests of a repository on Gitea or Forgejo. */
 final class GiteaReviews extends RestReviews {
     private static final Map<String, Verdict> VERDICTS = Map.of("APPROVED", Verdict.APPROVE, "REQUEST_CHANGES",
             Verdict.REQUEST_CHANGES, "COMMENT", Verdict.COMMENT);
-    private static final Set<String> FAILED = Set.of("failure", "error");
 
     private final GiteaForge forge;
     private final RestApi repository;
@@ -129,13 +128,12 @@ final class GiteaReviews extends RestReviews {
 
     @Override
     public Checks failedChecks(Pull pull) {
-        var statuses = repository.list("/commits/" + RestApi.encode(pull.tip()) + "/statuses?limit=50&page=1");
-        // The jobs of Actions have an address without the server.
-        var server = RepositoryUrl.originOf(pull.url());
-        return new Checks(newestByName(statuses, "context").filter(status -> FAILED.contains(text(status, "/status")))
-                .map(status -> new FailedCheck(text(status, "/context"), text(status, "/description"),
-                        (text(status, "/target_url").startsWith("/") ? server : "") + text(status, "/target_url")))
-                .toList(), List.of());
+        return new GiteaChecks(repository, pull).failed();
+    }
+
+    @Override
+    public JobLog log(long job, int maxBytes, Duration timeout) {
+        return new LogDownload(repository, "/actions/jobs/" + job + "/logs").read(maxBytes, timeout);
     }
 
     @Override

@@ -87,6 +87,11 @@ record RestApi(TokenClient client, ReplyCache cache, String root, String right) 
         return items;
     }
 
+    /** Like {@link #list(String, String)}, but empty if the server answers 403 or 404. */
+    Optional<List<JsonNode>> listIfAllowed(String path, String pointer) {
+        return mayRead(path) ? Optional.of(list(path, pointer)) : Optional.empty();
+    }
+
     /** Reads pages until an item matches, and keeps only one of them in memory. */
     Optional<JsonNode> find(String path, Predicate<JsonNode> wanted) {
         return scan(path, "", Long.MAX_VALUE, wanted);

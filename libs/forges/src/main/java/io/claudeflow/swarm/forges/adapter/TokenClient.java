@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
+import io.claudeflow.swarm.kit.text.LikelySecrets;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -51,6 +52,21 @@ final class TokenClient {
         return send(request.header("Authorization", "Bearer " + token), download);
     }
 
+    /** Returns a redirect instead of following it. */
+    Reply sendToApiOnce(HttpRequest.Builder request, OutputStream download) {
+        return sendOnce(request.header("Authorization", "Bearer " + token).build(), download);
+    }
+
+    /** For the target of a redirect, whose answer says nothing about the token's rate limit. */
+    Reply sendWithoutToken(HttpRequest.Builder request, OutputStream download) {
+        return transport.send(request.build(), download);
+    }
+
+    /** Masks the token, and what looks like any other secret. */
+    LikelySecrets secrets() {
+        return new LikelySecrets(token);
+    }
+
     Reply sendToGit(HttpRequest.Builder request, OutputStream download) {
         return send(request.header("Authorization", "Basic " + basic), download);
     }
@@ -58,12 +74,7 @@ final class TokenClient {
     private Reply send(HttpRequest.Builder builder, @Nullable OutputStream download) {
         for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
             var request = builder.build();
-            var pause = account.remainingPause();
-            if (pause.isPositive()) {
-                throw rateLimited(request.uri(), pause);
-            }
-            var reply = transport.send(request, download);
-            checkAvailable(reply);
+            var reply = sendOnce(request, download);
             var location = reply.header("location");
             if (!REDIRECTS.contains(reply.status()) || location.isEmpty()) {
                 return reply;
@@ -72,6 +83,16 @@ final class TokenClient {
         }
         throw ForgeException.refused(builder.build().uri().getHost() + " redirects more than " + MAX_REDIRECTS
                 + " times; check the repository's address");
+    }
+
+    private Reply sendOnce(HttpRequest request, @Nullable OutputStream download) {
+        var pause = account.remainingPause();
+        if (pause.isPositive()) {
+            throw rateLimited(request.uri(), pause);
+        }
+        var reply = transport.send(request, download);
+        checkAvailable(reply);
+        return reply;
     }
 
     private URI redirectTarget(URI from, String location) {

@@ -140,7 +140,7 @@ final class MockGitHub extends MockServer {
                     newest(repository, request.parameter("head_sha"), true)
                             .map(status -> Map.of("id", repository.statuses.indexOf(status), "workflow_id",
                                     status.name().hashCode(), "name", status.name(), "conclusion", result(status),
-                                    "html_url", address(status))));
+                                    "head_sha", status.commit(), "html_url", address(status))));
             case "DELETE /issues/N/labels/N" -> repository.item(number).labels.remove(last)
                     ? Response.of(200, labels(repository.item(number)))
                     : Response.error(404, "Label does not exist");

@@ -100,6 +100,7 @@ final class MockGitLab extends MockServer {
                                     "status", status.passed() ? "success" : "failed", "allow_failure", false,
                                     "description", "about " + status.name(), "target_url",
                                     "https://ci.invalid/" + status.name(), "pipeline_id", 1)));
+            case "GET /pipelines/N/jobs", "GET /pipelines/N/bridges" -> page(request, Stream.of());
             case "POST /merge_requests" -> create(request, project);
             case "PUT /merge_requests/N" -> {
                 var item = project.item(number);

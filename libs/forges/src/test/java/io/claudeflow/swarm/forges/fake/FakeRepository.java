@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.forges.fake;
 
 import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.JobLog;
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.forges.contract.Clone;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -32,6 +33,8 @@ public final class FakeRepository {
     public final Set<String> forbiddenPrefixes = new HashSet<>();
     /** What the token may not read of statuses and checks. */
     public final List<String> checkWarnings = new ArrayList<>();
+    /** The logs of jobs by their ids. */
+    public final Map<Long, JobLog> logs = new HashMap<>();
     /** Gives the times of events on pull requests. */
     public InstantSource clock = InstantSource.system();
     /** The labels that the repository has. */

@@ -4,9 +4,11 @@ import static io.claudeflow.swarm.forges.contract.Clone.File.plain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.JobLog;
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.forges.contract.Clone;
 import io.claudeflow.swarm.forges.fake.FakeRepository.Review;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -143,6 +145,11 @@ record FakeReviews(FakeForge forge, FakeRepository repository) implements Review
     public Checks failedChecks(Pull pull) {
         return read("failedChecks", pull.number(),
                 stored -> new Checks(List.copyOf(stored.failedChecks), List.copyOf(repository.checkWarnings)));
+    }
+
+    @Override
+    public JobLog log(long job, int maxBytes, Duration timeout) {
+        return forge.call("reviews.log", () -> repository.logs.getOrDefault(job, JobLog.Missing.GONE));
     }
 
     @Override
