@@ -926,6 +926,11 @@ spec:
                     minLength: 1
                     pattern: ^[^,]+$
                     type: string
+                  logs:
+                    description: 'With reviews: whether the model gets the ends of
+                      the logs of failed CI jobs. They then go to its provider. Default
+                      false.'
+                    type: boolean
                   maintainers:
                     description: 'With issueLabel: the user names of the only people
                       whose labels and comments count. Default: everybody who may

@@ -28,7 +28,7 @@ final class SubmitHelp {
             new Group("Work on repositories, issues and pull requests",
                     "--repo https://github.com/acme/shop --pull-request --tool shell --prompt - < issue.md",
                     List.of("--repo", "--repos", "--token-env", "--pull-request", "--author", "--issue-label",
-                            "--maintainer", "--reviews", "--review-branch")),
+                            "--maintainer", "--reviews", "--review-branch", "--review-logs")),
             new Group("Run once for each document or row, as 'swarm extract' does",
                     "--input invoices --each '**/*.pdf' --sample 5 --prompt 'Who has to pay?'",
                     List.of("--each", "--rows", "--sheet", "--item", "--sample", "--reuse", "--failed", "--parallelism",

@@ -54,6 +54,9 @@ public final class DeliveryRules {
         if (!reviews && !repositories.branches().isEmpty()) {
             return "spec.repositories.branches: needs spec.repositories.reviews: true.";
         }
+        if (!reviews && Boolean.TRUE.equals(repositories.logs())) {
+            return "spec.repositories.logs: needs spec.repositories.reviews: true.";
+        }
         if (reviews && repositories.issueLabel() == null) {
             return "spec.repositories.reviews: needs spec.repositories.issueLabel, which names the label.";
         }

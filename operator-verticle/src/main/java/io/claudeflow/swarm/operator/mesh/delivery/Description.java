@@ -6,6 +6,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
+import io.claudeflow.swarm.operator.mesh.feedback.LogQuotes;
 import io.claudeflow.swarm.operator.shared.spec.CostBases;
 import io.claudeflow.swarm.taskjson.SpecScripts;
 import java.math.BigDecimal;
@@ -44,7 +45,7 @@ public final class Description {
                 + "` has made this patch" + withModel(task, evidence) + ". No person has reviewed it yet."
                 + (winner == null || evidence.reason().isEmpty()
                         ? ""
-                        : " " + Markdown.inline(winner + " has won, because " + evidence.reason()) + "."));
+                        : " " + Markdown.inline(winner + " has won, because " + new LogQuotes(task).removedFrom(evidence.reason())) + "."));
         var usage = task.getStatus().usage();
         var spent = usage == null
                 ? DescriptionSections.Spent.NOTHING
@@ -75,8 +76,9 @@ public final class Description {
                         ? "Not proven: the task has no check, so nothing has tested the patch."
                         : "Not proven: the check passes with the patch, but the swarm has not tried whether it fails without the fix.");
         int colon = message.indexOf(':') + 1;
+        var quotes = new LogQuotes(task);
         var parts = new ArrayList<>(List.of("**" + Markdown.inline(message.substring(0, colon)) + "** "
-                + Markdown.inline(message.substring(colon))));
+                + Markdown.inline(quotes.removedFrom(message.substring(colon)))));
         Optional.ofNullable(status.proof())
                 .map(ProofStatus::expectations)
                 .ifPresent(lines -> parts
@@ -84,6 +86,7 @@ public final class Description {
         var warnings = status.warnings()
                 .stream()
                 .filter(warning -> !warning.equals(message))
+                .map(quotes::removedFrom)
                 .map(Markdown::inline)
                 .toList();
         if (!warnings.isEmpty()) {
@@ -91,7 +94,7 @@ public final class Description {
                     ? DescriptionSections.WARNING + ":** " + warnings.getFirst()
                     : DescriptionSections.WARNING + "s:**\n- " + String.join("\n- ", warnings));
         }
-        var result = Objects.toString(status.result(), "");
+        var result = quotes.result();
         if (!result.isBlank() && isPrompt(task)) {
             parts.add("**The model's summary:**\n" + Markdown.quote(result));
         } else {
@@ -102,7 +105,7 @@ public final class Description {
 
     /** The subject, and the model's summary. */
     static String commitMessage(String title, SwarmTask task) {
-        var summary = isPrompt(task) ? Markdown.ofCommit(Objects.toString(task.getStatus().result(), "")) : "";
+        var summary = isPrompt(task) ? Markdown.ofCommit(new LogQuotes(task).result()) : "";
         return title + (summary.isEmpty() ? "" : "\n\n" + summary) + "\n";
     }
 

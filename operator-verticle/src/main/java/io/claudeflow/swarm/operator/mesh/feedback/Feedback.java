@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,13 +21,17 @@ import java.util.stream.Stream;
 
 /**
  * What a model learns about a pull request: its description, its diff, what the maintainers have written, and the checks that have failed. The texts become
- * parameters of a task, which a prompt marks as data. Together they have about as many bytes as an issue may have. One thread; the methods block.
+ * parameters of a task, which a prompt marks as data. Without the logs, they have about as many bytes as an issue may have. One thread; the methods block.
  */
 public final class Feedback {
     /** The parameter with the description, the comments and the failed checks. */
     public static final String TEXT = "pull_request_feedback";
     /** The parameter with the changes that the pull request has so far. */
     public static final String DIFF = "pull_request_diff";
+    /** The parameter with the ends of the logs of failed jobs. It is absent if no log was read. */
+    public static final String LOGS = "pull_request_logs";
+    /** The parameter of a follow-up whose conversation has other logs than its own. Further follow-ups copy it. */
+    static final String EARLIER_LOGS = "pull_request_earlier_logs";
 
     private static final int MAX_DESCRIPTION_BYTES = 12 << 10;
     private static final int MAX_COMMENTS_BYTES = 48 << 10;
@@ -48,12 +53,18 @@ public final class Feedback {
     private final Set<FeedbackWarning> warnings = EnumSet.noneOf(FeedbackWarning.class);
     private final List<String> comments;
     private final String failedChecks;
+    private final FailedLogs logs;
 
     /** The parameters for a task, and what was left out of them. */
     public record Data(Map<String, String> parameters, Set<FeedbackWarning> warnings) {}
 
-    /** Reads the comments and the checks. */
-    public Feedback(Reviews reviews, Maintainers maintainers, Reviews.Pull pull) {
+    /**
+     * Reads the comments and the checks.
+     *
+     * @param pull with the commit on which the work begins as its tip
+     * @param withLogs whether the logs of failed jobs may go to the model
+     */
+    public Feedback(Reviews reviews, Maintainers maintainers, Reviews.Pull pull, boolean withLogs) {
         this.reviews = reviews;
         this.maintainers = maintainers;
         this.pull = pull;
@@ -76,6 +87,8 @@ public final class Feedback {
         if (!checks.warnings().isEmpty()) {
             warnings.add(FeedbackWarning.CHECKS_UNREADABLE);
         }
+        logs = FailedLogs.read(reviews, checks.failed(), withLogs);
+        warnings.addAll(logs.warnings());
         failedChecks = checks.failed()
                 .stream()
                 .map(check -> Stream.of(check.name(), check.description(), check.url())
@@ -108,7 +121,9 @@ public final class Feedback {
         sections.add("## Unresolved reviews and comments of maintainers\n\n" + fittingComments());
         sections.add(failedChecks.isEmpty()
                 ? "## Failed checks of CI\n\nNone is known."
-                : "## Failed checks of CI, whose logs are not available\n\n"
+                : "## Failed checks of CI, "
+                        + (logs.text().isEmpty() ? "whose logs are not available" : "whose available logs are in " + LOGS)
+                        + "\n\n"
                         + cut(failedChecks, MAX_CHECKS_BYTES, FeedbackWarning.CHECKS_CUT));
         sections.add("## Title and description\n\n" + description(askedAt));
         if (reviews.conflict(pull.number()) == Reviews.Conflict.YES) {
@@ -119,8 +134,12 @@ public final class Feedback {
             warnings.add(FeedbackWarning.DIFF_CUT);
         }
         // The variable of a script cannot have a character with the code 0.
-        return new Data(Map.of(TEXT, String.join("\n\n", sections).replace("\0", ""), DIFF,
-                diff.text().replace("\0", "") + (diff.complete() ? "" : CUT)), Set.copyOf(warnings));
+        var parameters = new HashMap<>(Map.of(TEXT, String.join("\n\n", sections).replace("\0", ""), DIFF,
+                diff.text().replace("\0", "") + (diff.complete() ? "" : CUT)));
+        if (!logs.text().isEmpty()) {
+            parameters.put(LOGS, logs.text());
+        }
+        return new Data(Map.copyOf(parameters), Set.copyOf(warnings));
     }
 
     private String description(Instant askedAt) {

@@ -23,7 +23,19 @@ public enum FeedbackWarning {
     UNREADABLE(
             "the model did not get the pull request's feedback, because the server has refused to send it; check that the token may read pull requests and their comments"),
     AUTHOR_UNKNOWN(
-            "the model did not get some reviews or comments, because the server does not say whether their authors may push; name these people in spec.repositories.maintainers of a task that watches the repository, or repeat their words in a follow-up");
+            "the model did not get some reviews or comments, because the server does not say whether their authors may push; name these people in spec.repositories.maintainers of a task that watches the repository, or repeat their words in a follow-up"),
+    LOGS_OFF(
+            "the log of a failed job was not read, so the model did not see why it has failed; set spec.repositories.logs to true if logs may go to the model's provider, or describe the failure in a comment"),
+    LOG_ELSEWHERE(
+            "the log of a failed check was not read, because the git server shows the token no job for it, as with another system of CI; describe the failure in a comment"),
+    LOG_GONE(
+            "the log of a failed job was not read, because it has expired, was erased or is empty; run the job again"),
+    LOG_FORBIDDEN(
+            "the log of a failed job was not read, because the token may not read it; give it the right to read Actions, or the logs of jobs on GitLab"),
+    LOG_UNAVAILABLE(
+            "the log of a failed job was not read, because its download has failed or was too slow; check that the mesh operator can reach the server's storage for logs, or describe the failure in a comment"),
+    LOGS_TOO_MANY("the logs of some failed jobs were not read, because more than six have failed"),
+    LOG_CUT("the log of a failed job is too long, so the model got only its end and the lines before the failure");
 
     /** It has names instead of texts, because the operator's cache drops long annotations. */
     public static final String ANNOTATION = "swarm.claudeflow.io/feedback-warnings";
@@ -36,6 +48,11 @@ public enum FeedbackWarning {
 
     public String text() {
         return text;
+    }
+
+    /** Whether the model has not seen why a check has failed. */
+    public boolean isOfAnUnreadLog() {
+        return List.of(LOGS_OFF, LOG_ELSEWHERE, LOG_GONE, LOG_FORBIDDEN, LOG_UNAVAILABLE, LOGS_TOO_MANY).contains(this);
     }
 
     /** The value for {@link #ANNOTATION}. */

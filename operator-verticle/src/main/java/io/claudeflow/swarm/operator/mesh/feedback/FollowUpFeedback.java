@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.mesh.feedback;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,15 +32,21 @@ public record FollowUpFeedback(PrimaryResourceCache<SwarmTask> tasks, Kubernetes
             return false;
         }
         var feedback = read(task, forge, number);
-        var changed = Stream.of(Feedback.TEXT, Feedback.DIFF)
-                .filter(name -> !Objects.equals(feedback.parameters().get(name), spec.parameters().get(name)))
+        var parameters = new HashMap<>(feedback.parameters());
+        var earlierLogs = spec.parameters().get(Feedback.LOGS);
+        if (spec.parameters().containsKey(Feedback.EARLIER_LOGS)
+                || earlierLogs != null && !earlierLogs.equals(parameters.get(Feedback.LOGS))) {
+            parameters.put(Feedback.EARLIER_LOGS, "The logs of CI in earlier messages are out of date.");
+        }
+        var changed = Stream.of(Feedback.TEXT, Feedback.DIFF, Feedback.LOGS, Feedback.EARLIER_LOGS)
+                .filter(name -> !Objects.equals(parameters.get(name), spec.parameters().get(name)))
                 .toList();
         if (!changed.isEmpty() || !feedback.warnings().equals(Set.copyOf(FeedbackWarning.of(task)))) {
             var patch = JsonNodeFactory.instance.objectNode();
             patch.withObject("/metadata/annotations")
                     .put(FeedbackWarning.ANNOTATION, FeedbackWarning.stored(feedback.warnings()));
             // A null removes the parameter.
-            changed.forEach(name -> patch.withObject("/spec/parameters").put(name, feedback.parameters().get(name)));
+            changed.forEach(name -> patch.withObject("/spec/parameters").put(name, parameters.get(name)));
             client.resources(SwarmTask.class)
                     .inNamespace(task.getMetadata().getNamespace())
                     .withName(task.getMetadata().getName())
@@ -53,7 +61,11 @@ public record FollowUpFeedback(PrimaryResourceCache<SwarmTask> tasks, Kubernetes
             var pull = forge.reviews()
                     .find(number)
                     .orElseThrow(() -> ForgeException.refused("there is no pull request " + number));
-            return new Feedback(forge.reviews(), new Maintainers(forge, namedMaintainers(task)), pull)
+            var templates = templates(task);
+            var maintainers = templates.stream().flatMap(watched -> watched.maintainers().stream()).toList();
+            return new Feedback(forge.reviews(), new Maintainers(forge, maintainers),
+                    forge.branches().tip(pull.branch()).map(pull::at).orElse(pull),
+                    templates.stream().anyMatch(watched -> Boolean.TRUE.equals(watched.logs())))
                     .dataIfAny(Instant.parse(task.getMetadata().getCreationTimestamp()));
         } catch (ForgeException e) {
             if (e.retryAfter().isPresent()) {
@@ -63,16 +75,14 @@ public record FollowUpFeedback(PrimaryResourceCache<SwarmTask> tasks, Kubernetes
         }
     }
 
-    /** A follow-up has no template, so it takes the maintainers of those that watch its repository. */
-    private List<String> namedMaintainers(SwarmTask task) {
+    /** A follow-up has no template, so it takes the maintainers and the setting for logs from those that watch its repository. */
+    private List<RepositoriesSpec> templates(SwarmTask task) {
         var repository = RepositoryUrl.parse(Objects.requireNonNull(task.getSpec().inputs().getFirst().git()).url())
                 .identity();
         return tasks.list(task.getMetadata().getNamespace())
                 .stream()
                 .flatMap(other -> Stream.ofNullable(other.getSpec().repositories()))
-                .filter(watched -> !watched.maintainers().isEmpty()
-                        && watched.urls().stream().anyMatch(url -> isAddressOf(repository, url)))
-                .flatMap(watched -> watched.maintainers().stream())
+                .filter(watched -> watched.urls().stream().anyMatch(url -> isAddressOf(repository, url)))
                 .toList();
     }
 

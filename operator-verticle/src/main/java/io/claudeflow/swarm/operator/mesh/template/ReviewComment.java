@@ -8,7 +8,10 @@ import io.claudeflow.swarm.operator.mesh.delivery.Conflicts;
 import io.claudeflow.swarm.operator.mesh.delivery.Description;
 import io.claudeflow.swarm.operator.mesh.delivery.Markdown;
 import io.claudeflow.swarm.operator.mesh.feedback.FeedbackWarning;
+import io.claudeflow.swarm.operator.mesh.feedback.LogQuotes;
+import io.claudeflow.swarm.operator.shared.adapter.kube.TaskOutlines;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** The text of the swarm's comment on one round of work on a pull request. Pure. */
 final class ReviewComment {
@@ -18,8 +21,12 @@ final class ReviewComment {
 
     /** @param conflict what the server says now */
     static String about(SwarmTask run, Reviews.Conflict conflict) {
-        var text = progress(run);
         // The verdict on a commit has the warnings of its task.
+        var text = progress(run) + FeedbackWarning.of(run)
+                .stream()
+                .filter(warning -> warning.isOfAnUnreadLog() && !hasCommit(run))
+                .map(warning -> "\n\n**Warning:** " + warning.text() + ".")
+                .collect(Collectors.joining());
         boolean isNamed = hasCommit(run)
                 && Conflicts.areNamedIn(run);
         boolean conflicts = conflict == Reviews.Conflict.YES || conflict == Reviews.Conflict.NOT_YET_KNOWN
@@ -33,6 +40,13 @@ final class ReviewComment {
         return Runs.phase(run) == Phase.COMPLETED && Runs.hasState(run, PullRequestStatus.State.DELIVERED);
     }
 
+    /** A task that has just been deleted is an outline, which lacks the logs that its message could quote. */
+    private static String failure(SwarmTask run) {
+        return TaskOutlines.isOutline(run)
+                ? "The task was deleted."
+                : new LogQuotes(run).removedFrom(Objects.toString(run.getStatus().message(), ""));
+    }
+
     private static String progress(SwarmTask run) {
         var name = "the SwarmTask `" + run.getMetadata().getName() + "`";
         var status = run.getStatus();
@@ -42,13 +56,13 @@ final class ReviewComment {
             case CANCELLED -> "The swarm has added no commit, because " + name
                     + " was cancelled. Removing the label or closing the pull request does that too. " + RETRY_HINT;
             case FAILED -> "The swarm has added no commit, because " + name + " has failed:\n\n"
-                    + Markdown.block(Objects.toString(status.message(), "")) + "\n\n" + RETRY_HINT;
+                    + Markdown.block(failure(run)) + "\n\n" + RETRY_HINT;
             case COMPLETED -> hasCommit(run)
                     ? "The swarm has added the commit " + Objects.requireNonNull(status.pullRequest()).commit()
                             + ", in " + name + ".\n\n"
                             + Description.verdict(run)
                     : "The swarm has added no commit, because " + name + " has changed no file:\n\n"
-                            + Markdown.block(Objects.toString(status.result(), "")) + "\n\n" + RETRY_HINT;
+                            + Markdown.block(new LogQuotes(run).result()) + "\n\n" + RETRY_HINT;
         };
     }
 }

@@ -192,7 +192,8 @@ final class ReviewPoll {
             return true;
         }
         var ids = requests.stream().map(ReviewPoll::id).toList();
-        var feedback = new Feedback(reviews, repository.maintainers, pull).data(requests.getLast().time());
+        var feedback = new Feedback(reviews, repository.maintainers, pull.at(tip),
+                Boolean.TRUE.equals(repository.settings.logs())).data(requests.getLast().time());
         var run = repository.start(ReviewRun.of(repository, pull, tip, ids, feedback));
         newComment(pull.number()).write(ids, true, ReviewComment.about(run, Reviews.Conflict.NOT_YET_KNOWN));
         return false;

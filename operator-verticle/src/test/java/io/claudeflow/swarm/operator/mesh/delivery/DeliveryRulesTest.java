@@ -72,6 +72,7 @@ class DeliveryRulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"reviews: true | {} | reviews: needs spec.repositories.issueLabel",
+        "issueLabel: swarm, logs: true | {} | logs: needs spec.repositories.reviews",
         "issueLabel: swarm, branches: [a] | {} | branches: needs spec.repositories.reviews",
         "issueLabel: swarm, reviews: true | {labels: [Swarm]} | labels: must not have the label swarm"})
     void reviewsNeedALabelThatTheSwarmDoesNotSetItself(String fields, String pullRequest, String words) {

@@ -69,6 +69,19 @@ class FurtherCommitTest extends DeliveryFixture {
     }
 
     @Test
+    void neitherTheCommitNorTheDescriptionQuotesALogOfCi() {
+        var round = task("round", input("ref: '" + tip + "'") + ", pullRequest: {number: 1, branch: " + BRANCH
+                + "}, executor: llm, parameters: {pull_request_logs: the licence header is missing}",
+                "result: 'I have added it, because the licence header is missing.'");
+
+        assertInstanceOf(Outcome.Delivered.class, deliver(round));
+
+        for (var text : List.of(repository.tip(BRANCH).message(), pullRequest.description)) {
+            assertTrue(text.contains("I have added it") && !text.contains("licence"), text);
+        }
+    }
+
+    @Test
     void aPersonsPullRequestKeepsItsDescription() {
         person.push("renovate/lib-1.x");
         var theirs = repository.openPullRequest("renovate/lib-1.x", "main");

@@ -34,7 +34,7 @@ class FeedbackTest {
     private Feedback.Data read() {
         var forge = server.open(shop.url, new Forge.Credentials("", server.token("swarm")));
         var reviews = forge.reviews();
-        return new Feedback(reviews, new Maintainers(forge, List.of()), reviews.open().getFirst()).data(ASKED);
+        return new Feedback(reviews, new Maintainers(forge, List.of()), reviews.open().getFirst(), false).data(ASKED);
     }
 
     private String text() {
@@ -82,7 +82,7 @@ class FeedbackTest {
 
                 The title
 
-                The description."""), Set.of()), read());
+                The description."""), Set.of(FeedbackWarning.LOG_ELSEWHERE)), read());
     }
 
     @Test
@@ -147,12 +147,13 @@ class FeedbackTest {
         assertContains("left out for lack of room: 18]", all);
         assertContains("number 19.", all);
         assertEquals(Set.of(FeedbackWarning.DESCRIPTION_CUT, FeedbackWarning.COMMENTS_CUT, FeedbackWarning.CHECKS_CUT,
-                FeedbackWarning.DIFF_CUT), data.warnings());
+                FeedbackWarning.DIFF_CUT, FeedbackWarning.LOG_ELSEWHERE), data.warnings());
     }
 
     @Test
     void theStoredWarningsKeepTheirNamesAndUnknownOnesAreSkipped() {
-        var stored = "CONFLICT,DESCRIPTION_OF_OUTSIDER,DESCRIPTION_EDITED,DESCRIPTION_CUT,COMMENTS_CUT,CHECKS_CUT,DIFF_CUT,CHECKS_UNREADABLE,UNREADABLE,AUTHOR_UNKNOWN";
+        var stored = "CONFLICT,DESCRIPTION_OF_OUTSIDER,DESCRIPTION_EDITED,DESCRIPTION_CUT,COMMENTS_CUT,CHECKS_CUT,DIFF_CUT,CHECKS_UNREADABLE,UNREADABLE,AUTHOR_UNKNOWN,"
+                + "LOGS_OFF,LOG_ELSEWHERE,LOG_GONE,LOG_FORBIDDEN,LOG_UNAVAILABLE,LOGS_TOO_MANY,LOG_CUT";
         assertEquals(stored, FeedbackWarning.stored(EnumSet.allOf(FeedbackWarning.class)));
         var task = new SwarmTask();
         task.getMetadata().setAnnotations(Map.of("swarm.claudeflow.io/feedback-warnings", stored + ",NEWER"));

@@ -4,10 +4,13 @@ import static io.claudeflow.swarm.forges.contract.Clone.File.plain;
 import static io.claudeflow.swarm.operator.TestTasks.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.JobLog;
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.forges.fake.FakeRepository;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
@@ -16,9 +19,12 @@ import io.claudeflow.swarm.operator.TestSwarm;
 import io.claudeflow.swarm.operator.TestTasks;
 import io.claudeflow.swarm.operator.mesh.feedback.Feedback;
 import io.claudeflow.swarm.operator.mesh.feedback.FeedbackWarning;
+import io.claudeflow.swarm.operator.mesh.feedback.FollowUpFeedback;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +92,28 @@ class FollowUpTasksTest extends ReconcilerFixture {
         var text = String.valueOf(submittedParameters().get(Feedback.TEXT));
         assertContains("by ada", text);
         assertFalse(text.contains("by bob") || text.contains("by maintainer"), text);
+    }
+
+    @Test
+    void itGetsLogsOnlyThroughATemplateAndIsMarkedIfItsConversationHasOthers() {
+        pull.failedChecks.add(new Reviews.FailedCheck("test", "", "", 7));
+        repository.logs.put(7L, new JobLog.Text("the cause", true));
+        var feedback = new FollowUpFeedback(swarm.cache(SwarmTask.class), swarm.client);
+        var forge = server.open(repository.url, new Forge.Credentials("", server.token("swarm")));
+        Supplier<Map<String, String>> parameters = () -> {
+            assertTrue(feedback.addTo(swarm.now(task), forge));
+            assertFalse(feedback.addTo(swarm.now(task), forge));
+            return swarm.now(task).getSpec().parameters();
+        };
+        assertEquals(Set.of("own", Feedback.TEXT, Feedback.DIFF), parameters.get().keySet());
+
+        swarm.apply(SwarmTask.class, "watch", "{task: x, repositories: {urls: ['" + repository.url + "'], logs: true}}");
+        var withLogs = parameters.get();
+        assertEquals("## test\n\nthe cause", withLogs.get(Feedback.LOGS));
+        assertFalse(withLogs.containsKey("pull_request_earlier_logs"));
+
+        pull.failedChecks.clear();
+        assertEquals(Set.of("own", "pull_request_earlier_logs"), parameters.get().keySet());
     }
 
     @Test

@@ -20,12 +20,15 @@ public record RepositoryFields(List<String> urls, boolean template, @Nullable St
     private static final String ISSUE_POLLING = "@every 2m";
 
     /** The label that a template looks for, and what it does about it. */
-    public record Watch(String label, List<String> maintainers, boolean reviews, List<String> branches) {
+    public record Watch(String label, List<String> maintainers, boolean reviews, List<String> branches, boolean logs) {
         private void writeTo(ObjectNode repositories) {
             repositories.put("issueLabel", label);
             maintainers.forEach(user -> repositories.withArrayProperty("maintainers").add(user));
             if (reviews) {
                 repositories.put("reviews", true);
+            }
+            if (logs) {
+                repositories.put("logs", true);
             }
             branches.forEach(pattern -> repositories.withArrayProperty("branches").add(pattern));
         }

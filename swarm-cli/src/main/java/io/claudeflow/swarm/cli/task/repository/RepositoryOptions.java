@@ -48,6 +48,9 @@ public final class RepositoryOptions {
     @Option(names = "--review-branch", paramLabel = "PATTERN", description = "With --reviews: branches such as 'renovate/*' that may get a commit, besides those below swarm/; may be repeated.")
     public List<String> branches = List.of();
 
+    @Option(names = "--review-logs", description = "With --reviews: the model gets the ends of the logs of failed CI jobs. They then go to its provider.")
+    public boolean logs;
+
     /** Whether the options name repositories. */
     public boolean given() {
         return !urls.isEmpty() || file != null;
@@ -69,6 +72,7 @@ public final class RepositoryOptions {
                 "--author takes a name and an address, such as 'Ada Lovelace <ada@example.com>'");
         require(!reviews || issueLabel != null, "--reviews needs --issue-label");
         require(branches.isEmpty() || reviews, "--review-branch needs --reviews");
+        require(!logs || reviews, "--review-logs needs --reviews");
         if (issueLabel != null) {
             require(given(), "--issue-label needs --repo or --repos");
             require(hasBudget, "--issue-label needs --tokens or --max-cost, which limits what each issue may spend");
@@ -136,7 +140,7 @@ public final class RepositoryOptions {
     public RepositoryFields fields(RepositoryList named, @Nullable String secret, @Nullable Integer parallelism) {
         return new RepositoryFields(named.urls().stream().map(RepositoryUrl::text).toList(), file != null, secret,
                 pullRequest, author, parallelism,
-                issueLabel == null ? null : new RepositoryFields.Watch(issueLabel, maintainers, reviews, branches));
+                issueLabel == null ? null : new RepositoryFields.Watch(issueLabel, maintainers, reviews, branches, logs));
     }
 
     public static void checkParallelism(@Nullable Integer parallelism) {

@@ -27,14 +27,14 @@ class RepositoryFieldsTest {
         assertEquals(
                 "{'repositories':{'urls':['a'],'parallelism':2,'issueLabel':'swarm'},'pullRequest':{},'schedule':{'cron':'@every 2m'}}",
                 written(new RepositoryFields(List.of("a"), false, null, false, null, 2,
-                        new RepositoryFields.Watch("swarm", List.of(), false, List.of())), "{}"));
+                        new RepositoryFields.Watch("swarm", List.of(), false, List.of(), false)), "{}"));
     }
 
     @Test
     void aTemplateGetsItsMaintainersAndTheBranchesForReviews() throws JsonProcessingException {
-        var watch = new RepositoryFields.Watch("swarm", List.of("ada"), true, List.of("renovate/*"));
+        var watch = new RepositoryFields.Watch("swarm", List.of("ada"), true, List.of("renovate/*"), true);
         assertEquals(
-                "{'repositories':{'urls':['a'],'issueLabel':'swarm','maintainers':['ada'],'reviews':true,'branches':['renovate/*']},'pullRequest':{},'schedule':{'cron':'@every 2m'}}",
+                "{'repositories':{'urls':['a'],'issueLabel':'swarm','maintainers':['ada'],'reviews':true,'logs':true,'branches':['renovate/*']},'pullRequest':{},'schedule':{'cron':'@every 2m'}}",
                 written(new RepositoryFields(List.of("a"), false, null, false, null, null, watch), "{}"));
     }
 

@@ -30,7 +30,9 @@ public record RepositoriesSpec(
         @JsonPropertyDescription("With issueLabel: whether the label on a pull request, or a review that requests changes on one of the swarm's, starts a task that adds one commit to it. Default false.") //
         @Nullable Boolean reviews,
         @JsonPropertyDescription("With reviews: the branches that may get such a commit, besides those below swarm/. A * stands for any characters, as in renovate/*. CI then runs a model's code on them.") //
-        @Size(max = 32) List<@Size(min = 1, max = 200) String> branches) {
+        @Size(max = 32) List<@Size(min = 1, max = 200) String> branches,
+        @JsonPropertyDescription("With reviews: whether the model gets the ends of the logs of failed CI jobs. They then go to its provider. Default false.") //
+        @Nullable Boolean logs) {
     public static final int MAX_URLS = 1_000;
     /** The label of the tasks that such a template has created. Its value is the template's ledger UID. */
     public static final String TEMPLATE_LABEL = "swarm.claudeflow.io/template";
@@ -39,6 +41,12 @@ public record RepositoriesSpec(
         urls = Absent.list(urls);
         maintainers = Absent.list(maintainers);
         branches = Absent.list(branches);
+    }
+
+    /** Without logs, as in release 0.5.0. */
+    public RepositoriesSpec(List<String> urls, @Nullable Reference secretRef, @Nullable String issueLabel,
+            @Nullable Integer parallelism, List<String> maintainers, @Nullable Boolean reviews, List<String> branches) {
+        this(urls, secretRef, issueLabel, parallelism, maintainers, reviews, branches, null);
     }
 
     /** Without maintainers and reviews, as in release 0.4.0. */
