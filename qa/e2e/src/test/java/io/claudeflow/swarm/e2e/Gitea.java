@@ -206,6 +206,11 @@ final class Gitea implements AutoCloseable {
                     Map.of("state", "failure", "context", check, "description", description));
         }
 
+        /** The token with which a runner registers for this repository. */
+        String runnerToken() {
+            return call(User.MAINTAINER, "POST", "/actions/runners/registration-token", Map.of()).path("token").asText();
+        }
+
         void comment(User author, int issue, String text) {
             call(author, "POST", "/issues/" + issue + "/comments", Map.of("body", text));
         }
@@ -223,25 +228,32 @@ final class Gitea implements AutoCloseable {
 
         /** Fails the test unless Gitea accepts the request. */
         private JsonNode call(User user, String method, String path, Map<String, ?> body) {
-            var request = HttpRequest.newBuilder(URI.create(direct + "/api/v1/repos/maintainer/" + name + path))
-                    .timeout(Duration.ofMinutes(1))
-                    .header("Authorization", "token " + token(user))
-                    .header("Content-Type", "application/json")
-                    .method(method,
-                            body.isEmpty()
-                                    ? HttpRequest.BodyPublishers.noBody()
-                                    : HttpRequest.BodyPublishers.ofString(JSON.valueToTree(body).toString()))
-                    .build();
-            try {
-                var answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-                assertTrue(answer.statusCode() < 300, () -> answer + ": " + answer.body());
-                return JSON.readTree(answer.body());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new AssertionError("interrupted during " + request, e);
-            }
+            return send(method, "/api/v1/repos/maintainer/" + name + path,
+                    Map.of("Authorization", "token " + token(user)),
+                    body.isEmpty() ? "" : JSON.valueToTree(body).toString());
+        }
+    }
+
+    /** Calls Gitea without the proxy, and fails the test unless it accepts the request. */
+    JsonNode post(String path, Map<String, String> headers, Map<String, ?> body) {
+        return send("POST", path, headers, JSON.valueToTree(body).toString());
+    }
+
+    private JsonNode send(String method, String path, Map<String, String> headers, String body) {
+        var request = HttpRequest.newBuilder(URI.create(direct + path))
+                .timeout(Duration.ofMinutes(1))
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        headers.forEach(request::header);
+        try {
+            var answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            assertTrue(answer.statusCode() < 300, () -> answer + ": " + answer.body());
+            return JSON.readTree(answer.body());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted during " + method + " " + path, e);
         }
     }
 

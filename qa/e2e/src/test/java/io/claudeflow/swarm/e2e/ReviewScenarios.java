@@ -6,6 +6,8 @@ import static io.claudeflow.swarm.e2e.Gitea.User.STRANGER;
 import static io.claudeflow.swarm.e2e.Gitea.User.SWARM;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -74,6 +76,7 @@ abstract class ReviewScenarios {
 
         assertOneRoundHasAddedOneCommit(repository, theirs);
         new Text("the prompt", provider.served.getLast().prompt()).says("lint | marker-status");
+        new Text("the comment", repository.commentsBy(SWARM, PULL).getFirst()).says("was not read");
     }
 
     @Tag("thorough")
@@ -106,6 +109,44 @@ abstract class ReviewScenarios {
         assertOneRoundHasAddedOneCommit(repository, theirs);
         assertEquals(Set.of("comment", "push", "description", "report", "label"), killedAfter,
                 "the steps after which it was killed");
+    }
+
+    @Tag("thorough")
+    @Test
+    void theCauseOfAFailedWorkflowReachesTheModelThroughItsLogAndIsNotPublished() throws IOException {
+        var cause = "policy 6417 demands a second line in f";
+        terminal.ok("""
+                mkdir -p .gitea/workflows; cat > .gitea/workflows/ci.yml <<'END'
+                on: pull_request
+                jobs:
+                  policy:
+                    runs-on: host
+                    steps:
+                      - name: check
+                        run: |
+                          seq 30000; echo DEPLOY_TOKEN=marker-$((6 * 7))
+                          grep -q second f || { printf '\\033[31mpolicy %d\\033[0m demands a second line in f\\n' $((6400 + 17)); exit 1; }
+                      - name: clean up
+                        if: always()
+                        run: seq -f 'Removing the file %g' 60000
+                END""");
+        var repository = pullRequestForAnIssue("logged", " --review-logs");
+        var runner = new GiteaRunner(gitea, repository, terminal);
+        assertFalse(runner.runOneJob());
+        provider.model = turn -> turn.outputs().isEmpty()
+                ? shell(turn.prompt().contains(cause) ? "echo second >> f" : "echo guess > g")
+                : "SAY I have added it, because " + cause + ".";
+
+        beforeOnePoll(() -> repository.label(PULL, LABEL));
+
+        await("the end of the round").until(() -> repository.labels(PULL), List::isEmpty);
+        new Text("the prompt", provider.served.getFirst().prompt()).says("DEPLOY_TOKEN=***\n" + cause + "\n")
+                .doesNotSay("marker-42");
+        assertTrue(runner.runOneJob(), "the workflow passes on the round's commit");
+        for (var published : List.of(new Text("the comment", repository.commentsBy(SWARM, PULL).getFirst()),
+                repository.pullRequest(PULL).description(), terminal.stdout("git log -1 --format=%B"))) {
+            published.says("I have added it").doesNotSay("6417").doesNotSay("was not read");
+        }
     }
 
     /** The name of the change that a request has made on the server; empty if it has made none. */
