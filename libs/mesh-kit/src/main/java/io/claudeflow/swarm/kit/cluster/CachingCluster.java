@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Vert.x' cluster manager for Hazelcast, changed so that a slow member delays only the messages that are meant for it.
@@ -28,8 +30,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Hazelcast spreads the consumers of all addresses, and the ports of all members, over the members. While one of them is silent, its
  * share cannot be read. So each member reads all of it after every change, and uses that copy when Hazelcast does not answer. The same
  * reading updates Vert.x' own cache, which Hazelcast does not notify when the halves of a split merge.
+ *
+ * <p>A member also restores its own entries when they are missing. The members of a merging half move over one at a time, and those that
+ * stay behind for a moment clean up after them. That can take effect after the merge, when Vert.x has already registered them again.
  */
 final class CachingCluster extends HazelcastClusterManager implements ConsumerChanges {
+    private static final Logger LOG = LoggerFactory.getLogger(CachingCluster.class);
     private static final long PERIOD_MS = 5_000;
     /** After a change, the copy is refreshed in this many periods in a row. */
     private static final int BUSY_PERIODS = 4;
@@ -42,6 +48,7 @@ final class CachingCluster extends HazelcastClusterManager implements ConsumerCh
 
     private final Map<String, List<RegistrationInfo>> consumers = new ConcurrentHashMap<>();
     private final Map<String, NodeInfo> members = new ConcurrentHashMap<>();
+    private final Set<Own> own = ConcurrentHashMap.newKeySet();
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final SharedAddresses shared = new SharedAddresses();
     private final AtomicLong periodsSinceChange = new AtomicLong();
@@ -50,6 +57,9 @@ final class CachingCluster extends HazelcastClusterManager implements ConsumerCh
     private volatile @Nullable RegistrationListener cache;
     private volatile @Nullable NodeInfo self;
     private volatile boolean ownsMember;
+
+    /** A consumer of this member that the others should know. */
+    private record Own(String address, RegistrationInfo consumer) {}
 
     CachingCluster(HazelcastInstance member) {
         super(member);
@@ -141,7 +151,16 @@ final class CachingCluster extends HazelcastClusterManager implements ConsumerCh
 
     @Override
     public void addRegistration(String address, RegistrationInfo consumer, Completable<Void> promise) {
+        if (!consumer.localOnly()) {
+            own.add(new Own(address, consumer));
+        }
         repeated(() -> Future.<Void>future(done -> super.addRegistration(address, consumer, done))).onComplete(promise);
+    }
+
+    @Override
+    public void removeRegistration(String address, RegistrationInfo consumer, Completable<Void> promise) {
+        own.remove(new Own(address, consumer));
+        super.removeRegistration(address, consumer, promise);
     }
 
     /** Repeats a write that timed out. Writing the same value twice must do no harm. */
@@ -199,6 +218,8 @@ final class CachingCluster extends HazelcastClusterManager implements ConsumerCh
                 return;
             }
             consumers.keySet().forEach(this::refresh);
+            own.forEach(one -> refresh(one.address()));
+            unlessRunning("self", () -> owner.executeBlocking(this::restoreNodeInfo, false).compose(done -> done));
             unlessRunning("addresses", () -> owner.executeBlocking(this::addresses, false)
                     .onSuccess(all -> all.stream()
                             .filter(address -> !consumers.containsKey(address))
@@ -229,7 +250,30 @@ final class CachingCluster extends HazelcastClusterManager implements ConsumerCh
     }
 
     private void refresh(String address) {
-        unlessRunning("address " + address, () -> read(address).onSuccess(found -> updateCache(address, found)));
+        unlessRunning("address " + address, () -> read(address).onSuccess(found -> updateCache(address, found))
+                .compose(found -> Future.join(own.stream()
+                        .filter(one -> one.address().equals(address) && !found.contains(one.consumer()))
+                        .map(this::restore)
+                        .toList())));
+    }
+
+    private Future<Void> restore(Own lost) {
+        LOG.atWarn().addKeyValue("address", lost.address()).log("the mesh had lost a consumer; registering it again");
+        return Future.<Void>future(done -> super.addRegistration(lost.address(), lost.consumer(), done))
+                // The consumer may have ended meanwhile.
+                .eventually(() -> own.contains(lost)
+                        ? Future.<Void>succeededFuture()
+                        : Future.<Void>future(done -> super.removeRegistration(lost.address(), lost.consumer(), done)));
+    }
+
+    /** Blocks, also because the inherited method takes the lock of {@link #memberRemoved}. */
+    private Future<Void> restoreNodeInfo() {
+        var info = self;
+        if (info == null || getHazelcastInstance().getMap(MemberConfig.PORTS).containsKey(getNodeId())) {
+            return Future.succeededFuture();
+        }
+        LOG.atWarn().log("the mesh had lost the port of this member; registering it again");
+        return Future.future(done -> super.setNodeInfo(info, done));
     }
 
     private void updateCache(String address, List<RegistrationInfo> found) {

@@ -21,6 +21,8 @@ final class MemberConfig {
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
     /** The name of the multimap in which vertx-hazelcast keeps the consumers of each address. */
     static final String CONSUMERS = "__vertx.subs";
+    /** The name of the map in which it keeps the address and port of each member's bus. */
+    static final String PORTS = "__vertx.nodeInfo";
     /** The attribute of a member that has its id on the bus. */
     static final String NODE_ID = "__vertx.nodeId";
 
@@ -80,6 +82,6 @@ final class MemberConfig {
     private static void registrations(Config config) {
         config.addMultiMapConfig(new MultiMapConfig(CONSUMERS).setBackupCount(1)
                 .setValueCollectionType(MultiMapConfig.ValueCollectionType.SET));
-        config.addMapConfig(new MapConfig("__vertx.nodeInfo").setBackupCount(1));
+        config.addMapConfig(new MapConfig(PORTS).setBackupCount(1));
     }
 }
