@@ -69,6 +69,8 @@ public final class HivemindVerticle extends ServiceVerticle {
             http.serve(server, GrpcMethods.routed(services));
         });
         var raft = new RaftLedgerLog(vertx, raft(config), RaftLedgerLog.SNAPSHOT_ENTRIES, transport);
+        // Only this event loop reads it, with each tick. So it stands still while the loop is held up and agents cannot be heard.
+        var listening = new AwakeClock(System::nanoTime, System::currentTimeMillis);
         var coordinator = new Coordinator(new LeaderDependencies(
                 new LeaderConfig(uid, config.cluster(), config.ordinal(), config.lease(), config.heap(),
                         config.capabilities()),
@@ -76,7 +78,7 @@ public final class HivemindVerticle extends ServiceVerticle {
                 transport,
                 clientTransport, new JwtVerifier(InstantSource.system()), new CelConditions(vertx),
                 new CanonicalAnswers(), metrics, bus::publish, bus::publishLoad, this::clock,
-                AwakeClock.SYSTEM::millis, InstantSource.system(), bus::variables,
+                listening::millis, InstantSource.system(), bus::variables,
                 new BusMemory(vertx, uid)),
                 this::cannotGoOn);
         var backup = new LedgerBackup(vertx, raft(config), config.group().origin(), raft::image);

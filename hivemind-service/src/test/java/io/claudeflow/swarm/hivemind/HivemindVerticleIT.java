@@ -16,6 +16,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskTransition;
+import io.vertx.core.internal.VertxInternal;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Path;
@@ -23,6 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,6 +131,34 @@ class HivemindVerticleIT {
             var task = Objects.requireNonNull(swarm.tasks().get("t1"));
             assertEquals(List.of("demo-coder-1"), task.agents());
             assertEquals(2, task.attempts());
+        }
+    }
+
+    @Test
+    @Tag("fault")
+    void aLeaderThatIsHeldUpDoesNotBlameItsAgents() throws Exception {
+        try (var swarm = new TestSwarm(folder, "127.91.6", 1)) {
+            swarm.start();
+            await().until(() -> swarm.leader() == 0);
+            swarm.trust();
+            swarm.declare("demo-coder-0");
+            var agent = swarm.agent("demo-coder-0", List.of(0), _ -> null);
+            await().until(() -> agent.welcomes == 1);
+            swarm.submit("t1", Samples.SPEC);
+            await().until(() -> agent.assigned.size() == 1);
+
+            // The lease lasts a second, and the process as a whole keeps running.
+            var released = new CompletableFuture<Boolean>().completeOnTimeout(true, 4, TimeUnit.SECONDS);
+            ((VertxInternal) swarm.vertx).nettyEventLoopGroup().forEach(loop -> loop.execute(released::join));
+            released.join();
+            agent.end(agent.assigned.getFirst().getStep(), Outcome.SUCCEEDED);
+
+            await().until(() -> Objects.requireNonNull(swarm.tasks().get("t1")).phase() == TaskPhase.COMPLETED
+                    || agent.verdicts.containsValue(ResultAck.Verdict.FENCED));
+            var task = Objects.requireNonNull(swarm.tasks().get("t1"));
+            assertEquals(TaskPhase.COMPLETED, task.phase());
+            assertEquals(1, task.attempts());
+            assertEquals(1, agent.welcomes);
         }
     }
 

@@ -31,7 +31,7 @@ public final class AwakeClock {
     private long sleptNanos;
     private long wakeUpEndNanos;
 
-    /** A clock without a thread, for tests. It has to be read at least every two seconds. */
+    /** A clock without a thread. It leaves out every gap of more than two seconds between its readings. */
     public AwakeClock(LongSupplier monotonicNanos, LongSupplier wallMillis) {
         this.monotonicNanos = monotonicNanos;
         this.wallMillis = wallMillis;
