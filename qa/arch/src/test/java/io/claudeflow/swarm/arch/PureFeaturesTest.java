@@ -53,7 +53,7 @@ class PureFeaturesTest {
                     "the log tells operators of each change of the group's members, also of failed ones"),
 
             new Acting("agent\\.(session|executor)\\..*", Set.of(Means.VERTX, Means.LOG),
-                    "an agent is one actor: its session and its steps live on one Vert.x context and its timers"),
+                    "an agent is two actors, its connection and its steps, each with a Vert.x context and its timers"),
             new Acting("agent\\.(executor\\.)?llm\\..*", Set.of(Means.JSON),
                     "schemas, arguments and the replies of models are JSON of any shape"),
             new Acting("operator\\..*Reconciler.*", Set.of(Means.KUBERNETES, Means.LOG),
@@ -81,6 +81,8 @@ class PureFeaturesTest {
             new Acting("operator\\.backup\\.BackupFile.*", Set.of(Means.JSON), "the manifest of a backup is JSON"),
             new Acting("operator\\.backup\\.BackupWorker.*", Set.of(Means.LOG),
                     "the log tells operators of each backup and restore"),
+            new Acting("operator\\.shared\\.retry\\.SyncLoop.*", Set.of(Means.LOG),
+                    "a round that fails unexpectedly has no caller to tell"),
             new Acting("operator\\.shared\\.lease\\..*", Set.of(Means.KUBERNETES, Means.LOG),
                     "a lease is an object of the API"),
             new Acting(

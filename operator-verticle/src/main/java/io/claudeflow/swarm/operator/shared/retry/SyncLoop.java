@@ -7,12 +7,18 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Repeats a synchronisation on a thread of its own: after a pause, or sooner when it is woken. Any thread. */
 public final class SyncLoop implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SyncLoop.class);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+
     private final Supplier<Duration> round;
     private final BlockingQueue<Boolean> wake = new ArrayBlockingQueue<>(1);
     private volatile @Nullable Thread thread;
+    private volatile boolean closed;
 
     /** @param round synchronises once, and returns the pause until the next time */
     public SyncLoop(Supplier<Duration> round) {
@@ -37,11 +43,24 @@ public final class SyncLoop implements AutoCloseable {
 
     private void run() {
         try {
-            while (true) {
-                wake.poll(round.get().toMillis(), TimeUnit.MILLISECONDS);
+            while (!closed) {
+                wake.poll(attempt().toMillis(), TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** An unexpected failure must not end the thread, because the operator would stay healthy and never synchronise again. */
+    private Duration attempt() {
+        try {
+            return round.get();
+        } catch (RuntimeException e) {
+            if (closed) {
+                return Duration.ZERO;
+            }
+            LOG.atError().setCause(e).log("a synchronisation has failed; trying again");
+            return AFTER_FAILURE;
         }
     }
 
@@ -52,6 +71,7 @@ public final class SyncLoop implements AutoCloseable {
         if (running == null) {
             return;
         }
+        closed = true;
         running.interrupt();
         try {
             running.join();
