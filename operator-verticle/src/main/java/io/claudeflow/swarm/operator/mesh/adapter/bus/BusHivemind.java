@@ -120,10 +120,11 @@ public final class BusHivemind implements HivemindClient {
     private void noticed(HivemindReply reply) {
         switch (reply) {
             case HivemindReply.Presence presence -> {
+                // Both at once: if two replies passed each other here, the older agents would stay under the newer key.
                 synchronized (this) {
                     readAs = key(presence.state());
+                    ledgerState.present(presence.state(), presence.connectedAgentUids());
                 }
-                ledgerState.present(presence.state(), presence.connectedAgentUids());
             }
             case HivemindReply.NotLeader other -> {
                 ledgerState.followerHeard();
