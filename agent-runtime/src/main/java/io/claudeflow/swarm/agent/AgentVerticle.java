@@ -50,7 +50,6 @@ public final class AgentVerticle extends ServiceVerticle {
     @Override
     protected void wire(Environment environment, StartupSteps steps) {
         var config = AgentConfig.from(environment);
-        var gateway = new GrpcGateway(vertx, config.gateway(), config.certificates());
         var runTokens = new RunTokenRegistry();
 
         var shell = new ShellExecutor(vertx, config.shell());
@@ -83,7 +82,8 @@ public final class AgentVerticle extends ServiceVerticle {
                 memory == null ? null : new MemoryLogs(vertx, memory), config.tracer(),
                 ProxyVariables.credentials(environment.variables()),
                 config.shell().local() ? config.shell().machineFolder() : null, lookup);
-        var session = new AgentSession(vertx, config.session(), gateway, tools);
+        var session = new AgentSession(context, config.session(),
+                own -> new GrpcGateway(own, config.gateway(), config.certificates()), tools);
         var monitoring = new MonitoringServer(vertx, config.monitoringHost(), config.monitoringPort(),
                 this::health, AgentMetrics.of(session));
         steps.step("tracing", Future::succeededFuture, _ -> config.tracer().close())

@@ -2,85 +2,73 @@ package io.claudeflow.swarm.agent.session;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
+import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.Drain;
+import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Refused;
-import io.claudeflow.swarm.mesh.agent.v1.Register;
+import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.Welcome;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.UUID;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent's session with the hive-mind, from {@link #start} to {@link #stop}: connects to the gateway and reconnects when a connection is
- * lost. Ends by itself only when the hive-mind refuses the agent for good. Runs on the Vert.x context of {@code start}.
+ * The agent's session with the hive-mind, from {@link #start} to {@link #stop}: passes the hive-mind's frames to the steps, and their
+ * reports back. Ends by itself only when the hive-mind refuses the agent for good. Runs on the agent's context, whereas its
+ * {@link SessionKeeper} has the connection and the lease on another event loop.
  */
-public final class AgentSession implements SessionLink.Owner {
+public final class AgentSession {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSession.class);
-    private static final String UNKNOWN_POD = "UnknownPod";
-    /** A pod can run before the operator has declared it to the hive-mind; after this time the agent logs a warning. */
-    private static final Duration UNKNOWN_FOR_LONG = Duration.ofSeconds(30);
     private static final Duration MAX_RESERVE = Duration.ofSeconds(2);
     private static final Duration LAST_WORDS = Duration.ofMillis(500);
 
-    private final Vertx vertx;
+    private final Context context;
     private final SessionConfig config;
-    private final Gateway gateway;
-    private final StepDependencies tools;
     private final SessionCounts counts = new SessionCounts();
-    private final TokenFile tokens;
-    private final String session = UUID.randomUUID().toString();
-    private final Lease lease = new Lease();
-    private final Backoff reconnect = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
-    private final Backoff unknown = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
+    private final Steps steps;
+    private final SessionKeeper keeper;
     private final Promise<Void> refused = Promise.promise();
     private final Promise<Void> done = Promise.promise();
-    private volatile @Nullable Steps steps;
+    /** The link on which the steps have last been reported in full. If it has ended, the next welcome reports them again. */
     private @Nullable SessionLink link;
-    private volatile boolean connected;
-    private long unknownSince = -1;
-    private long streams;
-    private long fenceTimer = -1;
-    private boolean lossTold;
+    private Welcome welcome = Welcome.getDefaultInstance();
     private boolean stopped;
 
-    public AgentSession(Vertx vertx, SessionConfig config, Gateway gateway, StepDependencies tools) {
-        this.vertx = vertx;
+    /** @param gateway creates the gateway's client on the given Vert.x instance, which is not that of the context */
+    public AgentSession(Context context, SessionConfig config, Function<Vertx, Gateway> gateway,
+            StepDependencies tools) {
+        this.context = context;
         this.config = config;
-        this.gateway = gateway;
-        this.tools = tools;
-        this.tokens = new TokenFile(vertx, config.tokenFile());
+        this.steps = new Steps(context, tools, config.once(), counts, this::send);
+        this.keeper = new SessionKeeper(config, gateway, context, new Events());
     }
 
     /** Starts to connect, and returns before the connection is open. */
     public Future<Void> start() {
-        Context context = vertx.getOrCreateContext();
-        var begun = new Steps(context, tools, config.once(), counts, this::send);
-        steps = begun;
         if (config.once()) {
-            begun.done().onComplete(done);
+            steps.done().onComplete(done);
         }
-        connect();
+        keeper.start();
         return Future.succeededFuture();
     }
 
     /** True while the hive-mind has accepted the agent and the connection is open. Any thread. */
     public boolean connected() {
-        return connected;
+        return keeper.connected();
     }
 
     /** The number of running steps. Any thread. */
     public int runningSteps() {
-        var started = steps;
-        return started == null ? 0 : started.count();
+        return steps.running().size();
     }
 
     /** Counters for the metrics. Any thread. */
@@ -98,92 +86,43 @@ public final class AgentSession implements SessionLink.Owner {
         return refused.future();
     }
 
-    private Steps steps() {
-        var started = steps;
-        if (started == null) {
-            throw new IllegalStateException("the session was not started");
+    private void send(AgentFrame frame) {
+        if (link != null) {
+            link.report(frame);
         }
-        return started;
     }
 
-    private boolean send(AgentFrame frame) {
-        var open = link;
-        return open != null && open.send(frame);
-    }
-
-    private void connect() {
-        if (stopped) {
-            return;
-        }
-        var attempt = new SessionLink(vertx, tokens, lease, config.leaseClock(), steps(), this);
-        tokens.read().compose(token -> gateway.connect(attempt).map(connection -> {
-            if (stopped) {
-                connection.abort();
-            } else {
-                link = attempt;
-                attempt.open(connection, Register.newBuilder()
-                        .setToken(token)
-                        .setSession(session)
-                        .setStream(++streams)
-                        .setVersion(config.version()));
+    private void dispatch(SessionLink from, GatewayFrame frame) {
+        switch (frame.getBodyCase()) {
+            case ASSIGN -> assign(from, frame.getAssign());
+            case RESULT_ACK -> steps.acknowledged(frame.getResultAck());
+            case CHECKPOINT_ACK -> steps.checkpointed(frame.getCheckpointAck());
+            case DELIVERY -> steps.messages().delivered(frame.getDelivery());
+            case RELAYED -> steps.messages().relayed(frame.getRelayed());
+            case BALLOT_ANSWER -> steps.voted(frame.getBallotAnswer());
+            case VARIABLES -> steps.read(frame.getVariables());
+            case RESULT_PAGE -> steps.read(frame.getResultPage());
+            case TASK_SUBMITTED -> steps.submitted(frame.getTaskSubmitted());
+            case CANCEL_STEP -> steps.cancel(frame.getCancelStep());
+            case DRAIN -> drain(frame.getDrain());
+            default -> {
+                // A frame type of a newer release is ignored.
             }
-            return connection;
-        })).onFailure(cause -> lost(attempt, String.valueOf(cause.getMessage())));
-    }
-
-    @Override
-    public void welcomed(SessionLink open, Welcome welcome) {
-        LOG.atInfo()
-                .addKeyValue("agent", welcome.getAgentName())
-                .addKeyValue("gateway", open.address())
-                .addKeyValue("maxConcurrentTasks", welcome.getMaxConcurrentTasks())
-                .log(connected ? "a new leader of the hivemind took over this agent" : "connected to the hivemind");
-        connected = true;
-        lossTold = false;
-        unknownSince = -1;
-        reconnect.reset();
-        unknown.reset();
-        watchLease();
-    }
-
-    @Override
-    public void refused(Refused answer) {
-        connected = false;
-        if (answer.getCode().equals(UNKNOWN_POD)) {
-            unknown(answer.getMessage());
-            return;
         }
-        stopped = true;
-        steps().killAll("the hivemind refused this agent");
-        refused.tryFail(new SwarmException(ErrorCode.FORBIDDEN, "the hivemind refused this agent (" + answer.getCode()
-                + "): " + answer.getMessage()));
     }
 
-    private void unknown(String reason) {
-        long now = System.nanoTime();
-        unknownSince = unknownSince == -1 ? now : unknownSince;
-        if (now - unknownSince >= UNKNOWN_FOR_LONG.toNanos()) {
-            LOG.atWarn().addKeyValue("reason", reason).log("the hivemind still does not know this pod; trying again");
-            unknownSince = now;
+    /**
+     * An assignment that has waited here beyond the end of its link is dropped, as if it had not arrived: the next registration has
+     * not named it, so the leader sends it again or gives it away. The lock keeps a registration from missing a step that is just starting.
+     */
+    private synchronized void assign(SessionLink from, Assign assign) {
+        if (from == link && !from.over()) {
+            steps.assign(assign, welcome.getAgentName(),
+                    Math.max(welcome.getMaxConcurrentTasks(), assign.getMaxConcurrentTasks()));
         }
-        vertx.setTimer(unknown.next().toMillis(), _ -> connect());
     }
 
-    @Override
-    public void lost(SessionLink over, String reason) {
-        connected = false;
-        if (stopped) {
-            return;
-        }
-        if (!lossTold) {
-            lossTold = true;
-            LOG.atWarn().addKeyValue("reason", reason).log("no connection to the hivemind; trying again");
-        }
-        vertx.setTimer(reconnect.nextJittered(), _ -> connect());
-    }
-
-    @Override
-    public void drain(Drain drain) {
+    private void drain(Drain drain) {
         LOG.atInfo().addKeyValue("deadlineMillis", drain.getDeadlineMillis()).log("draining by order of the hivemind");
         drain(Duration.ofMillis(drain.getDeadlineMillis()))
                 .onFailure(cause -> LOG.atWarn().setCause(cause).log("drain failed"));
@@ -193,11 +132,11 @@ public final class AgentSession implements SessionLink.Owner {
     private Future<Void> drain(Duration deadline) {
         var quarter = deadline.dividedBy(4);
         var reserve = quarter.compareTo(MAX_RESERVE) < 0 ? quarter : MAX_RESERVE;
-        steps().drain();
-        return within(steps().idle(), deadline.minus(reserve)).recover(_ -> {
-            LOG.atInfo().addKeyValue("steps", steps().running().size()).log("handing running steps back");
-            steps().handBack(reserve.dividedBy(4));
-            return within(steps().idle(), reserve.dividedBy(2));
+        steps.drain();
+        return within(steps.idle(), deadline.minus(reserve)).recover(_ -> {
+            LOG.atInfo().addKeyValue("steps", steps.running().size()).log("handing running steps back");
+            steps.handBack(reserve.dividedBy(4));
+            return within(steps.idle(), reserve.dividedBy(2));
         });
     }
 
@@ -205,64 +144,74 @@ public final class AgentSession implements SessionLink.Owner {
         return future.isComplete() ? future : future.timeout(Math.max(1, limit.toMillis()), TimeUnit.MILLISECONDS);
     }
 
-    private void watchLease() {
-        if (fenceTimer == -1) {
-            fenceTimer = vertx.setTimer(Math.max(1, lease.left(now())), _ -> {
-                fenceTimer = -1;
-                if (!stopped && lease.left(now()) > 0) {
-                    watchLease();
-                } else if (!stopped) {
-                    fence();
-                }
-            });
-        }
-    }
-
-    private void fence() {
-        lease.lost();
-        LOG.atWarn().log("no lease granted in time: steps that must not run twice are killed, the others run on");
-        steps().fence();
-        var silent = link;
-        if (silent != null && connected) {
-            // The gateway replica of this connection may have lost the leader; another replica may still reach it.
-            silent.abort();
-            lost(silent, "the lease ran out");
-        }
-    }
-
     /**
      * Ends the session: drains within the deadline and waits until results are acknowledged. With a deadline of zero, kills all steps and
      * reports nothing.
      */
     public Future<Void> stop(Duration deadline) {
-        if (steps == null) {
-            return gateway.close();
-        }
         if (deadline.isZero() || stopped) {
-            stopped = true;
-            steps().killAll("the agent was stopped");
-            if (link != null) {
-                link.abort();
-            }
-            return gateway.close();
+            return close(Duration.ZERO);
         }
-        long end = now() + deadline.toMillis();
+        keeper.closeAfter(deadline);
+        long end = config.leaseClock().nanos() + deadline.toNanos();
         var half = deadline.dividedBy(2);
         var lastWords = half.compareTo(LAST_WORDS) < 0 ? half : LAST_WORDS;
         return drain(deadline.minus(lastWords)).otherwiseEmpty()
-                .compose(_ -> within(steps().settled(), Duration.ofMillis(end - now()).minus(lastWords)))
-                .otherwiseEmpty()
-                .compose(_ -> {
-                    stopped = true;
-                    connected = false;
-                    steps().killAll("the agent was stopped");
-                    var open = link == null ? null : link.finish();
-                    return open == null ? Future.succeededFuture() : open.end(lastWords.dividedBy(2));
-                })
-                .eventually(gateway::close);
+                .compose(_ -> within(steps.settled(),
+                        Duration.ofNanos(end - config.leaseClock().nanos()).minus(lastWords)))
+                .transform(_ -> close(lastWords.dividedBy(2)));
     }
 
-    private long now() {
-        return TimeUnit.NANOSECONDS.toMillis(config.leaseClock().nanos());
+    private Future<Void> close(Duration lastWords) {
+        kill("the agent was stopped");
+        return Future.fromCompletionStage(keeper.close(lastWords).toCompletionStage(), context);
+    }
+
+    private void kill(String reason) {
+        stopped = true;
+        link = null;
+        steps.killAll(reason);
+    }
+
+    private final class Events implements SessionKeeper.Agent {
+        @Override
+        public void welcomed(SessionLink open, Welcome terms) {
+            if (!stopped) {
+                link = open;
+                welcome = terms;
+                steps.welcomed();
+            }
+        }
+
+        @Override
+        public void received(SessionLink from, GatewayFrame frame) {
+            if (!stopped) {
+                dispatch(from, frame);
+            }
+        }
+
+        @Override
+        public void fenced() {
+            steps.fence();
+        }
+
+        @Override
+        public void refused(Refused refusal) {
+            kill("the hivemind refused this agent");
+            refused.tryFail(new SwarmException(ErrorCode.FORBIDDEN,
+                    "the hivemind refused this agent (" + refusal.getCode() + "): " + refusal.getMessage()));
+        }
+
+        @Override
+        public List<Step> running() {
+            synchronized (AgentSession.this) {
+                return steps.running();
+            }
+        }
+
+        @Override
+        public int runningSteps() {
+            return steps.running().size();
+        }
     }
 }

@@ -32,6 +32,9 @@ public interface Gateway {
         /** Sends a frame; frames of one event-loop tick are sent as one message. Does nothing when the stream has ended. */
         void send(AgentFrame frame);
 
+        /** Stops or resumes reading the stream. */
+        void pause(boolean paused);
+
         /** Ends the stream after everything has been sent, and waits at most {@code deadline} until the gateway has ended it too. */
         Future<Void> end(Duration deadline);
 

@@ -3,20 +3,24 @@ package io.claudeflow.swarm.agent.session;
 import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.time.LeaseClock;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
-import io.claudeflow.swarm.mesh.agent.v1.Drain;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Heartbeat;
 import io.claudeflow.swarm.mesh.agent.v1.Refused;
 import io.claudeflow.swarm.mesh.agent.v1.Register;
 import io.claudeflow.swarm.mesh.agent.v1.Welcome;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to the gateway, from registration to its end: sends heartbeats with the renewed token, and dispatches received frames.
- * Cannot be reused; after its end it makes no more callbacks.
+ * One connection to the gateway, from registration to its end: sends heartbeats with the renewed token, and passes on the frames for the
+ * steps. Cannot be reused; after its end it makes no more callbacks. Used on the {@link SessionLoop}, unless a method says otherwise.
  */
 final class SessionLink implements Gateway.Listener {
     /**
@@ -25,12 +29,16 @@ final class SessionLink implements Gateway.Listener {
      */
     private static final long WELCOME = 10_000;
     private static final long TOKEN_LOOK = 5_000;
+    /** While more bytes of frames than this wait for the agent's event loop, the stream is not read. */
+    private static final long MAX_WAITING = 16 << 20;
 
+    private final Context loop;
     private final Vertx vertx;
     private final TokenFile tokens;
     private final Lease lease;
     private final LeaseClock clock;
-    private final Steps steps;
+    private final IntSupplier running;
+    private final AtomicLong waiting = new AtomicLong();
     private final Owner owner;
     private String token = "";
     private Gateway.@Nullable Connection connection;
@@ -40,7 +48,7 @@ final class SessionLink implements Gateway.Listener {
     private long tokenLooked;
     private long welcomeTimer = -1;
     private long heartbeatTimer = -1;
-    private boolean over;
+    private volatile boolean over;
 
     /** The session that this connection belongs to. */
     interface Owner {
@@ -49,17 +57,19 @@ final class SessionLink implements Gateway.Listener {
 
         void refused(Refused refused);
 
-        void drain(Drain drain);
+        /** A frame for the steps; {@link SessionLink#taken} has to follow. */
+        void received(SessionLink link, GatewayFrame frame);
 
-        void lost(SessionLink link, String reason);
+        void lost(String reason);
     }
 
-    SessionLink(Vertx vertx, TokenFile tokens, Lease lease, LeaseClock clock, Steps steps, Owner owner) {
-        this.vertx = vertx;
+    SessionLink(Context loop, TokenFile tokens, Lease lease, LeaseClock clock, IntSupplier running, Owner owner) {
+        this.loop = loop;
+        this.vertx = loop.owner();
         this.tokens = tokens;
         this.lease = lease;
         this.clock = clock;
-        this.steps = steps;
+        this.running = running;
         this.owner = owner;
     }
 
@@ -74,13 +84,23 @@ final class SessionLink implements Gateway.Listener {
         tokenLooked = registered;
         welcomeTimer = vertx.setTimer(WELCOME, _ -> {
             abort();
-            owner.lost(this, "no welcome within " + WELCOME / 1000 + " s");
+            owner.lost("no welcome within " + WELCOME / 1000 + " s");
         });
-        opened.send(AgentFrame.newBuilder().setRegister(register.addAllRunning(steps.running())).build());
+        opened.send(AgentFrame.newBuilder().setRegister(register).build());
+    }
+
+    /** Sends a frame of the steps, unless the connection ends before. Any thread. */
+    void report(AgentFrame frame) {
+        loop.runOnContext(_ -> send(frame));
+    }
+
+    /** Any thread. */
+    boolean over() {
+        return over;
     }
 
     /** Sends a frame; false when the hive-mind has not accepted the agent yet or the connection has ended. */
-    boolean send(AgentFrame frame) {
+    private boolean send(AgentFrame frame) {
         var open = connection;
         if (over || open == null || welcome == null) {
             return false;
@@ -106,26 +126,25 @@ final class SessionLink implements Gateway.Listener {
                 owner.refused(frame.getRefused());
             }
             case LEASE_GRANT -> lease.granted(frame.getLeaseGrant().getSequence());
-            case ASSIGN -> {
-                var known = welcome;
-                if (known != null) {
-                    steps.assign(frame.getAssign(), known.getAgentName(),
-                            Math.max(known.getMaxConcurrentTasks(), frame.getAssign().getMaxConcurrentTasks()));
-                }
-            }
-            case RESULT_ACK -> steps.acknowledged(frame.getResultAck());
-            case CHECKPOINT_ACK -> steps.checkpointed(frame.getCheckpointAck());
-            case DELIVERY -> steps.messages().delivered(frame.getDelivery());
-            case RELAYED -> steps.messages().relayed(frame.getRelayed());
-            case BALLOT_ANSWER -> steps.voted(frame.getBallotAnswer());
-            case VARIABLES -> steps.read(frame.getVariables());
-            case RESULT_PAGE -> steps.read(frame.getResultPage());
-            case TASK_SUBMITTED -> steps.submitted(frame.getTaskSubmitted());
-            case CANCEL_STEP -> steps.cancel(frame.getCancelStep());
-            case DRAIN -> owner.drain(frame.getDrain());
             default -> {
-                // A frame type of a newer release is ignored.
+                if (waiting.addAndGet(frame.getSerializedSize()) > MAX_WAITING) {
+                    regulate();
+                }
+                owner.received(this, frame);
             }
+        }
+    }
+
+    /** A received frame no longer waits for the agent's event loop. Any thread. */
+    void taken(GatewayFrame frame) {
+        if (waiting.getAndAdd(-frame.getSerializedSize()) > MAX_WAITING) {
+            loop.runOnContext(_ -> regulate());
+        }
+    }
+
+    private void regulate() {
+        if (connection != null && !over) {
+            connection.pause(waiting.get() > MAX_WAITING);
         }
     }
 
@@ -137,7 +156,6 @@ final class SessionLink implements Gateway.Listener {
         welcome = welcomed;
         heartbeatTimer = AlignedTimers.every(vertx, Math.max(1, welcomed.getHeartbeatMillis()), this::beat);
         owner.welcomed(this, welcomed);
-        steps.welcomed();
     }
 
     private void beat() {
@@ -159,7 +177,7 @@ final class SessionLink implements Gateway.Listener {
                 .setHeartbeat(Heartbeat.newBuilder()
                         .setSequence(sequence)
                         .setToken(renewedToken)
-                        .setRunning(steps.running().size()))
+                        .setRunning(running.getAsInt()))
                 .build());
         if (sent) {
             lease.beat(sequence, now());
@@ -170,7 +188,7 @@ final class SessionLink implements Gateway.Listener {
     public void closed(String reason) {
         if (!over) {
             finish();
-            owner.lost(this, reason);
+            owner.lost(reason);
         }
     }
 
@@ -182,12 +200,20 @@ final class SessionLink implements Gateway.Listener {
         }
     }
 
-    /** Stops heartbeats and callbacks, and returns the connection for the caller to close; null when there is none. */
-    Gateway.@Nullable Connection finish() {
+    /** Ends the connection without a callback, after what was sent has left or that time is over. */
+    Future<Void> end(Duration deadline) {
+        if (deadline.isZero() || connection == null) {
+            abort();
+            return Future.succeededFuture();
+        }
+        finish();
+        return connection.end(deadline);
+    }
+
+    private void finish() {
         over = true;
         vertx.cancelTimer(welcomeTimer);
         vertx.cancelTimer(heartbeatTimer);
-        return connection;
     }
 
     String address() {

@@ -150,8 +150,8 @@ final class StepTable<R> {
         return done.containsKey(step);
     }
 
-    int count() {
-        return running.size();
+    List<Step> keys() {
+        return List.copyOf(running.keySet());
     }
 
     boolean idle() {

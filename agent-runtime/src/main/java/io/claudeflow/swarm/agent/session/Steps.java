@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,13 +42,13 @@ final class Steps {
     private final StepDependencies tools;
     private final boolean once;
     private final SessionCounts counts;
-    private final Predicate<AgentFrame> out;
+    private final Consumer<AgentFrame> out;
     private final StepTable<RunningStep> table = new StepTable<>();
     private final Messages messages;
     private final KeptResults kept = new KeptResults();
     private final List<Waiter> waiters = new ArrayList<>();
     private Future<?> lastRun = Future.succeededFuture();
-    private volatile int count;
+    private volatile List<Step> runningSteps = List.of();
     private boolean taken;
     private boolean draining;
 
@@ -56,9 +56,9 @@ final class Steps {
 
     /**
      * @param once runs one step only
-     * @param out  sends a frame; false when there is no session and the frame was dropped
+     * @param out  sends a frame
      */
-    Steps(Context context, StepDependencies tools, boolean once, SessionCounts counts, Predicate<AgentFrame> out) {
+    Steps(Context context, StepDependencies tools, boolean once, SessionCounts counts, Consumer<AgentFrame> out) {
         this.context = context;
         this.tools = tools;
         this.once = once;
@@ -294,13 +294,9 @@ final class Steps {
         table.running().values().forEach(running -> running.kill(reason));
     }
 
+    /** Any thread. */
     List<Step> running() {
-        return List.copyOf(table.running().keySet());
-    }
-
-    /** The number of running steps. Any thread. */
-    int count() {
-        return count;
+        return runningSteps;
     }
 
     /** Completes when no step is running. */
@@ -327,7 +323,7 @@ final class Steps {
     }
 
     private void changed() {
-        count = table.count();
+        runningSteps = table.keys();
         var now = waiters.stream().filter(waiter -> waiter.condition().getAsBoolean()).toList();
         waiters.removeAll(now);
         now.forEach(waiter -> waiter.reached().tryComplete());
@@ -335,6 +331,6 @@ final class Steps {
 
     private void say(AgentFrame frame) {
         // Frames are dropped without a session; results, hand-backs, checkpoints and acceptances are sent again in the next one.
-        var _ = out.test(frame);
+        out.accept(frame);
     }
 }

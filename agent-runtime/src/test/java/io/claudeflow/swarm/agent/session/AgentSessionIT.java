@@ -34,6 +34,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -43,6 +44,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -64,14 +66,15 @@ class AgentSessionIT {
 
     @BeforeEach
     void start(Vertx vertx) throws Exception {
-        context = vertx.getOrCreateContext();
+        // Not the event loop of the gateway.
+        context = ((VertxInternal) vertx).createEventLoopContext();
         gateway = new TestGateway(vertx);
         token = Files.writeString(folder.resolve("token"), "first-token\n");
         var workspace = folder.resolve("steps");
         var config = new ShellConfig(workspace, "/usr/local/bin:/usr/bin:/bin", "C.UTF-8", "coder", Optional.empty(),
                 Map.of(), Volumes.none());
-        session = new AgentSession(vertx, new SessionConfig(token, "test", false, LeaseClock.OWN_PROCESS),
-                new GrpcGateway(vertx, HostAndPort.create("127.0.0.1", gateway.port()), Certificates.NONE),
+        session = new AgentSession(context, new SessionConfig(token, "test", false, LeaseClock.OWN_PROCESS),
+                own -> new GrpcGateway(own, HostAndPort.create("127.0.0.1", gateway.port()), Certificates.NONE),
                 new StepDependencies(Map.of(ExecutorType.SHELL, new ShellExecutor(vertx, config)),
                         new RunTokenRegistry(),
                         () -> "http://127.0.0.1:1",
@@ -312,6 +315,27 @@ class AgentSessionIT {
         await().until(() -> session.refused().failed());
         assertTrue(String.valueOf(session.refused().cause().getMessage()).contains("Superseded"));
         assertEquals(1, gateway.sessions.size());
+    }
+
+    @Test
+    void theSessionGoesOnWhileTheEventLoopOfTheStepsIsBusy() throws Exception {
+        connect();
+        var busy = new CompletableFuture<Boolean>();
+        try {
+            context.runOnContext(_ -> busy.join());
+            gateway.assign(shell(step("stale", 1), "true"));
+            long before = gateway.last().heartbeats();
+            await().until(() -> gateway.last().heartbeats() > before + 5);
+
+            gateway.drop();
+            await().until(() -> gateway.sessions.size() == 2 && gateway.last().heartbeats() > 0);
+            gateway.assign(shell(step("fresh", 1), "true"));
+        } finally {
+            busy.complete(true);
+        }
+
+        await().until(() -> gateway.last().results().size() == 1);
+        assertEquals(List.of(step("fresh", 1)), gateway.last().accepted(), "the registration has not named the other");
     }
 
     private void connect() throws Exception {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** One gRPC stream to a gateway. Used on one Vert.x context. */
 final class GrpcConnection implements Gateway.Connection {
@@ -33,6 +34,7 @@ final class GrpcConnection implements Gateway.Connection {
     private final Promise<Void> over = Promise.promise();
     private final KeepAlive keepAlive;
     private List<AgentFrame> pending = new ArrayList<>();
+    private @Nullable GrpcClientResponse<AgentFrames, GatewayFrames> incoming;
     private long pendingBytes;
     private long untaken;
     private boolean written;
@@ -59,6 +61,7 @@ final class GrpcConnection implements Gateway.Connection {
     }
 
     private void listen(GrpcClientResponse<AgentFrames, GatewayFrames> response) {
+        incoming = response;
         response.handler(frames -> {
             keepAlive.heard();
             frames.getFramesList().stream().filter(GatewayFrame::hasWelcome).forEach(this::welcomed);
@@ -75,9 +78,19 @@ final class GrpcConnection implements Gateway.Connection {
         });
     }
 
-    /** A gateway that is to hear the agent seldom is not asked more often whether it is there. */
+    /** With rare heartbeats and a long lease, the gateway is not asked more often whether it is there, and has longer to answer. */
     private void welcomed(GatewayFrame frame) {
         keepAlive.quiet(Math.max(1, frame.getWelcome().getHeartbeatMillis() / 2));
+        keepAlive.patience(frame.getWelcome().getFenceMillis() / 4);
+    }
+
+    @Override
+    public void pause(boolean paused) {
+        if (incoming != null && paused) {
+            incoming.pause();
+        } else if (incoming != null) {
+            incoming.resume();
+        }
     }
 
     @Override

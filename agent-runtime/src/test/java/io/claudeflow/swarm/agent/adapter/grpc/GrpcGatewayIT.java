@@ -121,6 +121,7 @@ class GrpcGatewayIT {
                 out.handler(in::write);
             }).onFailure(cause -> closed.add(cause.toString()));
         }).listen(0, "127.0.0.1").await();
+        server.answer = _ -> TestGateway.welcome(2, 4_000);
         var gateway = new GrpcGateway(vertx, HostAndPort.create("127.0.0.1", between.actualPort()), Certificates.NONE);
         connect(gateway).send(AgentFrame.newBuilder().setRegister(Register.newBuilder().setToken("t")).build());
         await().until(() -> heard.size() == 1);

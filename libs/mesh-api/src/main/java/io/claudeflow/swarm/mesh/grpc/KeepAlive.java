@@ -20,10 +20,11 @@ public final class KeepAlive {
     private final HttpConnection connection;
     private final Runnable dead;
     private long quiet = QUIET;
+    private long patience = ANSWER_TIMEOUT_MILLIS;
     private long heard = now();
     private long timer;
 
-    /** @param dead called once, at most a second after the peer should have sent something */
+    /** @param dead called once, when the peer has not answered a ping in time */
     public KeepAlive(Vertx vertx, HttpConnection connection, Runnable dead) {
         this.vertx = vertx;
         this.connection = connection;
@@ -39,6 +40,11 @@ public final class KeepAlive {
     /** Sets the silence after which the peer is pinged, in milliseconds. */
     public void quiet(long millis) {
         quiet = millis;
+    }
+
+    /** Sets how long the answer to a ping may take, in milliseconds. It is never less than the default, a second. */
+    public void patience(long millis) {
+        patience = Math.max(ANSWER_TIMEOUT_MILLIS, millis);
     }
 
     public void stop() {
@@ -59,7 +65,7 @@ public final class KeepAlive {
         long asked = now();
         // A failed ping needs no handling, because the timeout covers it.
         connection.ping(Buffer.buffer(8).appendLong(asked)).onSuccess(_ -> heard()).onFailure(_ -> {});
-        timer = vertx.setTimer(ANSWER_TIMEOUT_MILLIS, _ -> {
+        timer = vertx.setTimer(patience, _ -> {
             if (heard >= asked) {
                 listen();
             } else {
