@@ -19,10 +19,14 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Brings up a swarm on a running API server: applies the files, shows the progress, and prints what to do next. */
 final class SwarmStartup {
+    /** How often a start that takes long says what it waits for. */
+    private static final Duration NOTE_EVERY = Duration.ofMinutes(1);
+
     private final CommandContext context;
     private final DataDirectory data;
     private final KubeApi api;
@@ -61,7 +65,7 @@ final class SwarmStartup {
                         .toList()
                 : manifests.clusters();
         var board = new Board(new Readiness(terms), started);
-        boolean ready = new LiveDisplay(api, terminal, board, begin).until(wanted, limit);
+        boolean ready = await(board, wanted, limit);
         var waited = Age.waited(Duration.ofNanos(System.nanoTime() - begin));
         terminal.line("");
         if (ready) {
@@ -73,12 +77,28 @@ final class SwarmStartup {
                                     + ", " + Phrases.counted(board.connected(), "agent")));
         } else {
             terminal.say("swarm: not ready after " + waited + ": " + String.join("; ", board.unready(wanted))
-                    + "; it goes on, see: " + context.command() + " status" + data.option());
+                    + "; it goes on, see: " + context.command() + " status" + data.option() + ", and " + context.command()
+                    + " logs POD" + data.option());
         }
         next(wanted.isEmpty(), how);
         var unresolved = manifests.unresolved();
         unresolved.forEach(sentence -> terminal.say("swarm: " + sentence));
         return !ready ? ExitCode.TIMED_OUT : unresolved.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private boolean await(Board board, List<String> wanted, @Nullable Duration limit) throws InterruptedException {
+        var noted = new AtomicLong(begin);
+        return new LiveDisplay(api, context.terminal(), board, begin).until(() -> {
+            boolean ready = board.ready(wanted);
+            long now = System.nanoTime();
+            if (!ready && now - noted.get() > NOTE_EVERY.toNanos()) {
+                noted.set(now);
+                context.terminal()
+                        .say("swarm: still waiting after " + Age.waited(Duration.ofNanos(now - begin)) + ": "
+                                + String.join("; ", board.unready(wanted)));
+            }
+            return ready;
+        }, limit);
     }
 
     private void next(boolean empty, String how) {

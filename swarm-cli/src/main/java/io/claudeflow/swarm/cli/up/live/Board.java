@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.up.live;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.terminal.Phrases;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -9,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Present state of a swarm's clusters, pods and agents, for display while it starts. Thread-safe. */
 public final class Board {
     private static final String AGENT = "agent";
+    private static final int MAX_NAMED = 8;
 
     private final Readiness readiness;
     private final Instant begin;
@@ -96,11 +99,15 @@ public final class Board {
 
     /** The conditions of services may still be those of the previous run; a pod that has become ready in this one serves. */
     private boolean ready(KubeObject cluster) {
-        return readiness.ready(cluster) && (!cluster.holds("MemoryReady") || serves(cluster, "memory-gateway"))
-                && (cluster.condition("LlmReady").isEmpty() || serves(cluster, "model-gateway"))
-                && Stream.of("neural", "autoscaler")
-                        .filter(service -> awaited(cluster, service))
-                        .allMatch(service -> serves(cluster, service));
+        return readiness.ready(cluster) && missingServices(cluster).isEmpty();
+    }
+
+    private List<String> missingServices(KubeObject cluster) {
+        return Stream.of("memory-gateway", "model-gateway", "neural", "autoscaler").filter(service -> switch (service) {
+            case "memory-gateway" -> cluster.holds("MemoryReady");
+            case "model-gateway" -> cluster.condition("LlmReady").isPresent();
+            default -> awaited(cluster, service);
+        }).filter(service -> !serves(cluster, service)).toList();
     }
 
     /** The status that an earlier release has left names no endpoint for a service that it did not have. */
@@ -130,15 +137,42 @@ public final class Board {
         return List.copyOf(clusters.keySet());
     }
 
-    /** The clusters that are not ready, each with its state and reason. */
+    /** What {@link #ready(Collection)} still waits for, and then the pods and agents that are not ready. */
     public synchronized List<String> unready(Collection<String> wanted) {
-        return wanted.stream()
-                .filter(name -> !clusters.containsKey(name) || !ready(clusters.get(name)))
-                .map(name -> clusters.containsKey(name)
-                        ? name + ": " + BoardRow.cluster(clusters.get(name), readiness).state() + ", "
-                                + BoardRow.cluster(clusters.get(name), readiness).detail()
-                        : name + ": not there yet")
+        var awaited = new ArrayList<String>();
+        if (wanted.isEmpty()) {
+            awaited.add("no pod of the operator is ready");
+        }
+        wanted.forEach(name -> lacking(clusters.get(name)).forEach(what -> awaited.add(name + ": " + what)));
+        var parts = Stream.concat(pods.values().stream().flatMap(this::unreadyPod),
+                agents.values()
+                        .stream()
+                        .map(agent -> BoardRow.agent(agent, begin))
+                        .filter(row -> !row.state().equals("Connected"))
+                        .map(BoardRow::phrase))
                 .toList();
+        parts.stream().limit(MAX_NAMED).forEach(awaited::add);
+        if (parts.size() > MAX_NAMED) {
+            awaited.add("and " + (parts.size() - MAX_NAMED) + " more");
+        }
+        return awaited;
+    }
+
+    private List<String> lacking(@Nullable KubeObject cluster) {
+        if (cluster == null) {
+            return List.of("not there yet");
+        }
+        return readiness.ready(cluster)
+                ? missingServices(cluster).stream().map(service -> "no pod of " + service + " is ready").toList()
+                : readiness.lacking(cluster);
+    }
+
+    private Stream<String> unreadyPod(KubeObject pod) {
+        var row = BoardRow.pod(pod, begin);
+        int restarts = pod.ownContainer("status.containerStatuses").number("restartCount", 0);
+        return List.of("Ready", "Succeeded").contains(row.state())
+                ? Stream.empty()
+                : Stream.of(row.phrase() + (restarts == 0 ? "" : ", after " + Phrases.counted(restarts, "restart")));
     }
 
     /** Number of connected agents in all clusters. */

@@ -86,6 +86,12 @@ public record BoardRow(String kind, String name, String state, String detail) {
                 wrong.map(ConditionSeverity::sentence).orElse(agent.text("spec.type")));
     }
 
+    /** The row as a part of a message about what is not ready. */
+    String phrase() {
+        return kind + " " + name + " is " + (state.equals("Running") ? "running but not ready" : state)
+                + (detail.isEmpty() ? "" : " (" + detail.replace('\n', ' ') + ")");
+    }
+
     private static String agents(KubeObject cluster) {
         return Phrases.counted(cluster.number("status.agents.connected", 0), "agent");
     }

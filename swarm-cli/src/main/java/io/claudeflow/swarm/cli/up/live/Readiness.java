@@ -1,7 +1,9 @@
 package io.claudeflow.swarm.cli.up.live;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a SwarmCluster is ready in this run. The status of a previous run may still say True, so a cluster that existed at the
@@ -18,6 +20,21 @@ public record Readiness(Map<String, Long> termsAtStart) {
     public boolean ready(KubeObject cluster) {
         return !stale(cluster) && (cluster.holds("Ready") || full(cluster)) && cluster.holds("HiveMindReady")
                 && cluster.holds("AgentsReady");
+    }
+
+    /** Why a cluster is not {@link #ready}. */
+    List<String> lacking(KubeObject cluster) {
+        if (stale(cluster)) {
+            return List.of("the hive-mind has reported no leader since this start");
+        }
+        return Stream.of("Ready", "HiveMindReady", "AgentsReady")
+                .filter(type -> !cluster.holds(type))
+                .map(type -> cluster.condition(type)
+                        .filter(condition -> !condition.status().equals("True"))
+                        .map(condition -> type + " is " + condition.status()
+                                + (condition.message().isEmpty() ? "" : " (" + condition.message() + ")"))
+                        .orElse("the operator has not reported " + type + " for the present spec"))
+                .toList();
     }
 
     /** Whether everything runs, but new tasks are refused. */

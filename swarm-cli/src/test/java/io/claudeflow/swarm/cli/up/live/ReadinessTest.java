@@ -55,6 +55,30 @@ class ReadinessTest {
     }
 
     @Test
+    void aStartSaysWhatItWaitsFor() throws JsonProcessingException {
+        var board = new Board(new Readiness(Map.of("n/a", 4L)), Instant.EPOCH);
+        assertEquals(List.of("no pod of the operator is ready"), board.unready(List.of()));
+        assertEquals(List.of("n/a: not there yet"), board.unready(List.of("n/a")));
+        board.put(Board.Part.CLUSTER, cluster(4, "True", 2));
+        assertEquals(List.of("n/a: the hive-mind has reported no leader since this start"),
+                board.unready(List.of("n/a")));
+        board.put(Board.Part.CLUSTER, cluster(5, "False", 2));
+        assertEquals(List.of("n/a: AgentsReady is False"), board.unready(List.of("n/a")));
+
+        board.put(Board.Part.CLUSTER, new KubeObject(ManifestReader.document("cluster", """
+                metadata: {namespace: lab, name: a}
+                status: {conditions: [{type: Ready, status: 'True'}, {type: HiveMindReady, status: 'True'},
+                  {type: AgentsReady, status: 'True'}, {type: LlmReady, status: 'True'}]}
+                """)));
+        board.put(Board.Part.POD, new KubeObject(ManifestReader.document("pod", """
+                metadata: {namespace: lab, name: p}
+                status: {phase: Running, containerStatuses: [{restartCount: 2, state: {running: {}}}]}
+                """)));
+        assertEquals(List.of("lab/a: no pod of model-gateway is ready",
+                "pod lab/p is running but not ready, after 2 restarts"), board.unready(List.of("lab/a")));
+    }
+
+    @Test
     void theBoardFitsTheTerminal() {
         var rows = List.of(new BoardRow("swarmcluster", "n/a", "Starting", "a sentence that is far too long for this"),
                 new BoardRow("pod", "n/a-0", "Ready", ""), new BoardRow("pod", "n/a-1", "Ready", ""),
