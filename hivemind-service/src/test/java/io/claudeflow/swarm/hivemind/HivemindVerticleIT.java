@@ -138,7 +138,7 @@ class HivemindVerticleIT {
     @Tag("fault")
     void aLeaderThatIsHeldUpDoesNotBlameItsAgents() throws Exception {
         try (var swarm = new TestSwarm(folder, "127.91.6", 1)) {
-            swarm.start();
+            swarm.start(TestSwarm.LONG_TIMEOUTS);
             await().until(() -> swarm.leader() == 0);
             swarm.trust();
             swarm.declare("demo-coder-0");
@@ -147,10 +147,14 @@ class HivemindVerticleIT {
             swarm.submit("t1", Samples.SPEC);
             await().until(() -> agent.assigned.size() == 1);
 
-            // The lease lasts a second, and the process as a whole keeps running.
-            var released = new CompletableFuture<Boolean>().completeOnTimeout(true, 4, TimeUnit.SECONDS);
+            // The lease lasts five seconds, and the process as a whole keeps running. The leader ticks before it hears the agent again.
+            agent.freeze();
+            var released = new CompletableFuture<Boolean>().completeOnTimeout(true, 7, TimeUnit.SECONDS);
             ((VertxInternal) swarm.vertx).nettyEventLoopGroup().forEach(loop -> loop.execute(released::join));
             released.join();
+            swarm.forgetState();
+            await().until(() -> swarm.state() != null);
+            agent.thaw();
             agent.end(agent.assigned.getFirst().getStep(), Outcome.SUCCEEDED);
 
             await().until(() -> Objects.requireNonNull(swarm.tasks().get("t1")).phase() == TaskPhase.COMPLETED
