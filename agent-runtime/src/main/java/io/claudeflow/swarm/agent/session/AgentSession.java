@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The agent's session with the hive-mind, from {@link #start} to {@link #stop}: passes the hive-mind's frames to the steps, and their
  * reports back. Ends by itself only when the hive-mind refuses the agent for good. Runs on the agent's context, whereas its
- * {@link SessionKeeper} has the connection and the lease on another event loop.
+ * {@link SessionConnector} has the connection and the lease on another event loop.
  */
 public final class AgentSession {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSession.class);
@@ -35,7 +35,7 @@ public final class AgentSession {
     private final SessionConfig config;
     private final SessionCounts counts = new SessionCounts();
     private final Steps steps;
-    private final SessionKeeper keeper;
+    private final SessionConnector connector;
     private final Promise<Void> refused = Promise.promise();
     private final Promise<Void> done = Promise.promise();
     /** The link on which the steps have last been reported in full. If it has ended, the next welcome reports them again. */
@@ -49,7 +49,7 @@ public final class AgentSession {
         this.context = context;
         this.config = config;
         this.steps = new Steps(context, tools, config.once(), counts, this::send);
-        this.keeper = new SessionKeeper(config, gateway, context, new Events());
+        this.connector = new SessionConnector(config, gateway, context, new Events());
     }
 
     /** Starts to connect, and returns before the connection is open. */
@@ -57,13 +57,13 @@ public final class AgentSession {
         if (config.once()) {
             steps.done().onComplete(done);
         }
-        keeper.start();
+        connector.start();
         return Future.succeededFuture();
     }
 
     /** True while the hive-mind has accepted the agent and the connection is open. Any thread. */
     public boolean connected() {
-        return keeper.connected();
+        return connector.connected();
     }
 
     /** The number of running steps. Any thread. */
@@ -152,7 +152,7 @@ public final class AgentSession {
         if (deadline.isZero() || stopped) {
             return close(Duration.ZERO);
         }
-        keeper.closeAfter(deadline);
+        connector.closeAfter(deadline);
         long end = config.leaseClock().nanos() + deadline.toNanos();
         var half = deadline.dividedBy(2);
         var lastWords = half.compareTo(LAST_WORDS) < 0 ? half : LAST_WORDS;
@@ -164,7 +164,7 @@ public final class AgentSession {
 
     private Future<Void> close(Duration lastWords) {
         kill("the agent was stopped");
-        return Future.fromCompletionStage(keeper.close(lastWords).toCompletionStage(), context);
+        return Future.fromCompletionStage(connector.close(lastWords).toCompletionStage(), context);
     }
 
     private void kill(String reason) {
@@ -173,7 +173,7 @@ public final class AgentSession {
         steps.killAll(reason);
     }
 
-    private final class Events implements SessionKeeper.Agent {
+    private final class Events implements SessionConnector.Agent {
         @Override
         public void welcomed(SessionLink open, Welcome terms) {
             if (!stopped) {

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the agent connected and its lease renewed. It runs on the {@link SessionLoop}, because hundreds of steps that start at once can
  * occupy the agent's own event loop for longer than a lease. Any thread may start and close it.
  */
-final class SessionKeeper implements SessionLink.Owner {
+final class SessionConnector implements SessionLink.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSession.class);
     private static final String UNKNOWN_POD = "UnknownPod";
     /** A pod can run before the operator has declared it to the hive-mind; after this time the agent logs a warning. */
@@ -61,14 +61,14 @@ final class SessionKeeper implements SessionLink.Owner {
         /** The hive-mind has refused the agent for good. */
         void refused(Refused refusal);
 
-        /** The running steps, for a registration. No link that has ended adds one afterwards. Called on the keeper's thread. */
+        /** The running steps, for a registration. No link that has ended adds one afterwards. Called on the connector's thread. */
         List<Step> running();
 
-        /** Called on the keeper's thread, and never waits. */
+        /** Called on the connector's thread, and never waits. */
         int runningSteps();
     }
 
-    SessionKeeper(SessionConfig config, Function<Vertx, Gateway> gateway, Context agentContext, Agent agent) {
+    SessionConnector(SessionConfig config, Function<Vertx, Gateway> gateway, Context agentContext, Agent agent) {
         this.config = config;
         this.gateway = gateway.apply(vertx);
         this.agentContext = agentContext;
