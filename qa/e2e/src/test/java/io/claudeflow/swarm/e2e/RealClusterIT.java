@@ -26,6 +26,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Real pods on a real Kubernetes that holds nothing yet and has this release's images: the user documentation is gone through as its reader
@@ -209,28 +211,12 @@ class RealClusterIT {
     }
 
     /** {@code need_clients} of .ci/programs installs the official clients. */
-    @Test
+    @ParameterizedTest
+    @MethodSource("io.claudeflow.swarm.e2e.BusClientsScenario#rounds")
     @Order(6)
     @EnabledIfEnvironmentVariable(named = "SWARM_TEST_CLIENTS", matches = ".+")
-    void busClientsConnectByTls() {
-        bash("""
-                set -e
-                kubectl patch swarmcluster research-swarm --type merge -p '{"spec": {"network": {"tcpBridge": true}}}'
-                until [ "$(kubectl get pods -l component=hivemind -o yaml | grep -c 'name: HIVEMIND_TCP_BRIDGE')" = 3 ]; do sleep 1; done
-                $KUBECTL wait --for=condition=Ready pods -l component=hivemind --timeout=2m || { kubectl logs -l component=hivemind --prefix --tail 50; exit 1; }
-                $KUBECTL wait --for=condition=Ready swarmcluster/research-swarm --timeout=2m
-                """)
-                .ok();
-        var typed = ShellBlock.under("docs/reference/events.md", "From outside a cluster")
-                .replace("kubectl port", "$KUBECTL port");
-        var said = bash("""
-                folder=$(mktemp -d)
-                trap 'kill %%1; rm -r "$folder"' EXIT
-                cp examples/clients/*.* "$folder" && cd "$folder" && ln -s "$SWARM_TEST_CLIENTS/node_modules" .
-                PATH=%s/bin:$PATH
-                """.formatted(System.getProperty("java.home")) + typed).ok();
-        assertEquals(2, said.out().lines().filter("result: 42"::equals).count(), said::toString);
-        assertTrue(said.out().contains("\"result\":\"42"), said::toString);
+    void busClientsConnectByTls(int round) {
+        BusClientsScenario.run(round);
     }
 
     /** Each pod tries all ports of all others; an answer is one too when nobody listens there. */

@@ -18,11 +18,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A network partition between members: the side with the entries keeps them, and members without a majority reject requests. */
 @Tag("thorough")
@@ -84,7 +87,13 @@ class SplitIT {
         }
     }
 
-    @Test
+    /** One, unless {@code -Drepeat} asks for more. */
+    static IntStream rounds() {
+        return IntStream.rangeClosed(1, Integer.getInteger("repeat", 1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rounds")
     void whatWasDeletedWithoutAMemberStaysDeleted() {
         members = HazelcastProcess.start(folder, 64 << 20, HOSTS);
         try (var store = HazelcastProcess.store(members)) {
