@@ -51,8 +51,11 @@ public abstract class ServerProcess implements AutoCloseable {
 
     private Process run() {
         try {
+            // A failed test keeps the logs in this folder.
+            var log = Path.of(System.getProperty("test.folder", System.getProperty("java.io.tmpdir")),
+                    address.getHostString() + "-" + address.getPort() + ".log");
             var started = begin(new ProcessBuilder(command).redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD));
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
             Awaitility.await(command.getFirst()).until(this::answers);
             return started;
         } catch (IOException e) {

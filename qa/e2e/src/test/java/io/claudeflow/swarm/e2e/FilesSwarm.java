@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -100,7 +99,7 @@ final class FilesSwarm implements AutoCloseable {
     Gitea gitea() throws IOException {
         assumeTrue(System.getenv(Gitea.VARIABLE) != null, Gitea.VARIABLE + " names no Gitea (CONTRIBUTING.md)");
         if (gitea == null) {
-            gitea = new Gitea(address, Files.createTempDirectory("gitea"), terminal);
+            gitea = new Gitea(address, LocalSwarm.sharedFolder("gitea"), terminal);
         }
         return gitea;
     }

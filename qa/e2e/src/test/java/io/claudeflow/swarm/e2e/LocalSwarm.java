@@ -34,6 +34,12 @@ final class LocalSwarm implements AutoCloseable {
         this.dataDirectory = dataDirectory;
     }
 
+    /** A new folder for a server that has no {@code @TempDir}. A failed test keeps the logs in it. */
+    static Path sharedFolder(String prefix) throws IOException {
+        return Files.createTempDirectory(
+                Path.of(System.getProperty("test.folder", System.getProperty("java.io.tmpdir"))), prefix);
+    }
+
     /** {@code swarm up -f FILES}; returns once it says that the swarm is ready. */
     LocalSwarm up(String... files) {
         return up(List.of(), files);

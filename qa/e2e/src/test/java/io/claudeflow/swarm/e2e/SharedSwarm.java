@@ -2,7 +2,6 @@ package io.claudeflow.swarm.e2e;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +41,7 @@ final class SharedSwarm implements ParameterResolver {
 
     private static Running start() {
         try {
-            var folder = Files.createTempDirectory("shared-swarm");
+            var folder = LocalSwarm.sharedFolder("swarm");
             return new Running(new LocalSwarm(new Place("embedded", "thread"), folder.resolve("data"))
                     .up("examples/memory-cluster.yaml"), folder);
         } catch (IOException e) {

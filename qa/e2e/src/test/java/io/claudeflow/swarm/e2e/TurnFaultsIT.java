@@ -41,7 +41,7 @@ class TurnFaultsIT {
     private final Set<String> killedAt = ConcurrentHashMap.newKeySet();
 
     TurnFaultsIT() throws IOException {
-        var folder = Files.createTempDirectory("turn-faults");
+        var folder = LocalSwarm.sharedFolder("turns");
         project = Files.createDirectory(folder.resolve("project"));
         swarm = new LocalSwarm(new Place("embedded", "process"), folder.resolve("data"));
         llm = new LlmSwarm(swarm, "default");
