@@ -5,6 +5,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.VertxInternal;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The event loop on which the agents of this process keep their connections and leases. It belongs to a Vert.x instance of its own, so
@@ -14,18 +16,27 @@ final class SessionLoop {
     private static final int WORKERS = 2;
     /** Each check wakes an idle process. */
     private static final long BLOCKED_CHECK_MILLIS = 30_000;
-    private static final VertxInternal VERTX = (VertxInternal) Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1)
-            .setWorkerPoolSize(WORKERS)
-            .setInternalBlockingPoolSize(WORKERS)
-            .setUseDaemonThread(true)
-            .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
-            .setFileSystemOptions(
-                    new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));
+
+    private static @Nullable VertxInternal vertx;
 
     private SessionLoop() {}
 
+    private static VertxInternal create() {
+        return (VertxInternal) Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1)
+                .setWorkerPoolSize(WORKERS)
+                .setInternalBlockingPoolSize(WORKERS)
+                .setUseDaemonThread(true)
+                .setBlockedThreadCheckInterval(BLOCKED_CHECK_MILLIS)
+                .setFileSystemOptions(
+                        new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));
+    }
+
     /** A context on that loop. It has the caller's class loader, by which a local swarm tells the logs of its pods apart. */
-    static Context newContext() {
-        return VERTX.createEventLoopContext();
+    static synchronized Context newContext() {
+        if (vertx == null) {
+            // Vert.x warns of an instance that is created on the event loop of another one.
+            vertx = CompletableFuture.supplyAsync(SessionLoop::create, Thread.ofPlatform()::start).join();
+        }
+        return vertx.createEventLoopContext();
     }
 }
