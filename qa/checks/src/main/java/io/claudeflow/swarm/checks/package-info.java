@@ -1,5 +1,6 @@
 /**
- * Compiler checks that Error Prone lacks. Loaded into javac by every other module's build; nothing of the product calls them.
+ * Compiler checks that Error Prone lacks, and what applies to all tests. Every other module's build loads them into javac and JUnit;
+ * nothing of the product calls them.
  */
 @NullMarked
 package io.claudeflow.swarm.checks;
