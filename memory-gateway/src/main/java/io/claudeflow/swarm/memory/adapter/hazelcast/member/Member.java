@@ -117,7 +117,9 @@ final class Member implements MemberStatus {
         if (!cutOff()) {
             VisibleMembers.advance(member);
         }
-        return member.getPartitionService().isClusterSafe();
+        // Checked last, because the calls above may have waited until this member was alone, and Hazelcast finds one member safe.
+        return member.getPartitionService().isClusterSafe() && !cutOff()
+                && !member.getCluster().getLocalMember().isLiteMember();
     }
 
     /**
