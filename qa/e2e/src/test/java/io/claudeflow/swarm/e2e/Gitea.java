@@ -125,6 +125,7 @@ final class Gitea implements AutoCloseable {
     /** A repository of the maintainer. Its methods call Gitea's API without the proxy, as the maintainer unless they take a user. */
     final class Repository {
         private final String name;
+        private String owner = "maintainer";
 
         private Repository(String name) {
             this.name = name;
@@ -138,6 +139,17 @@ final class Gitea implements AutoCloseable {
 
         void letTheSwarmWrite() {
             call(User.MAINTAINER, "PUT", "/collaborators/swarm", Map.of("permission", "write"));
+        }
+
+        /** Moves it to a new organisation that the swarm and the maintainer own. Its old address then redirects. */
+        void letTheSwarmOwn() {
+            var organisation = name + "-owners";
+            var login = Map.of("Authorization", "token " + token(User.MAINTAINER));
+            post("/api/v1/orgs", login, Map.of("username", organisation));
+            var owners = send("GET", "/api/v1/orgs/" + organisation + "/teams", login, "").path(0).path("id");
+            send("PUT", "/api/v1/teams/" + owners + "/members/swarm", login, "");
+            call(User.MAINTAINER, "POST", "/transfer", Map.of("new_owner", organisation));
+            owner = organisation;
         }
 
         void letTheReaderRead() {
@@ -228,7 +240,7 @@ final class Gitea implements AutoCloseable {
 
         /** Fails the test unless Gitea accepts the request. */
         private JsonNode call(User user, String method, String path, Map<String, ?> body) {
-            return send(method, "/api/v1/repos/maintainer/" + name + path,
+            return send(method, "/api/v1/repos/" + owner + "/" + name + path,
                     Map.of("Authorization", "token " + token(user)),
                     body.isEmpty() ? "" : JSON.valueToTree(body).toString());
         }

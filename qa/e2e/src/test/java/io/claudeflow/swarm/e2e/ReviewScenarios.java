@@ -133,17 +133,25 @@ abstract class ReviewScenarios {
         var repository = pullRequestForAnIssue("logged", " --review-logs");
         var runner = new GiteaRunner(gitea, repository, terminal);
         assertFalse(runner.runOneJob());
+        // Gitea 1.25 lists jobs only for the owners of a repository.
+        beforeOnePoll(() -> repository.label(PULL, LABEL));
+        await("the end of a round without the log").until(() -> repository.labels(PULL), List::isEmpty);
+        new Text("the comment", repository.commentsBy(SWARM, PULL).getFirst()).says("was not read", "owns");
+        provider.served.clear();
         provider.model = turn -> turn.outputs().isEmpty()
-                ? shell(turn.prompt().contains(cause) ? "echo second >> f" : "echo guess > g")
+                ? shell(turn.prompt().contains(cause) ? "echo second >> f" : "true")
                 : "SAY I have added it, because " + cause + ".";
 
-        beforeOnePoll(() -> repository.label(PULL, LABEL));
+        beforeOnePoll(() -> {
+            repository.letTheSwarmOwn();
+            repository.label(PULL, LABEL);
+        });
 
         await("the end of the round").until(() -> repository.labels(PULL), List::isEmpty);
         new Text("the prompt", provider.served.getFirst().prompt()).says("DEPLOY_TOKEN=***\n" + cause + "\n")
                 .doesNotSay("marker-42");
         assertTrue(runner.runOneJob(), "the workflow passes on the round's commit");
-        for (var published : List.of(new Text("the comment", repository.commentsBy(SWARM, PULL).getFirst()),
+        for (var published : List.of(new Text("the comment", repository.commentsBy(SWARM, PULL).getLast()),
                 repository.pullRequest(PULL).description(), terminal.stdout("git log -1 --format=%B"))) {
             published.says("I have added it").doesNotSay("6417").doesNotSay("was not read");
         }

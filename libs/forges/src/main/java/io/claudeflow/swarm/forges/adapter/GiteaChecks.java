@@ -28,16 +28,18 @@ record GiteaChecks(RestApi repository, Pull pull) {
     private FailedCheck check(JsonNode status, List<JsonNode> jobs) {
         var address = text(status, "/target_url");
         boolean own = address.startsWith("/");
+        // The repository may have been renamed since.
+        var page = address.replaceFirst(".*(?=/actions/runs/)", "");
         return new FailedCheck(text(status, "/context"), text(status, "/description"),
                 (own ? RepositoryUrl.originOf(pull.url()) : "") + address,
                 jobs.stream()
-                        .filter(job -> own && text(job, "/html_url").endsWith(address))
+                        .filter(job -> own && text(job, "/html_url").endsWith(page))
                         .mapToLong(job -> job.path("id").asLong())
                         .findFirst()
                         .orElse(0));
     }
 
-    /** There are none before Gitea 1.25, or if Actions are turned off or hidden. A job that has run out of time is cancelled. */
+    /** Gitea lists runs from 1.25 on, and before 1.26 only for the owners of the repository. A job that has run out of time is cancelled. */
     private List<JsonNode> failedJobs() {
         return repository.listIfAllowed("/actions/runs?limit=50&head_sha=" + RestApi.encode(pull.tip()) + "&page=1",
                 "/workflow_runs")

@@ -27,7 +27,7 @@ public enum FeedbackWarning {
     LOGS_OFF(
             "the log of a failed job was not read, so the model did not see why it has failed; set spec.repositories.logs to true if logs may go to the model's provider, or describe the failure in a comment"),
     LOG_ELSEWHERE(
-            "the log of a failed check was not read, because the git server shows the token no job for it, as with another system of CI; describe the failure in a comment"),
+            "the log of a failed check was not read, because the git server shows the token no job for it, as with another system of CI, or with Gitea before 1.26 unless the token's user owns the repository; describe the failure in a comment"),
     LOG_GONE(
             "the log of a failed job was not read, because it has expired, was erased or is empty; run the job again"),
     LOG_FORBIDDEN(
