@@ -89,9 +89,13 @@ final class JobLogs {
             boolean longLines = text != null && isCut(text);
             if (longLines) {
                 text = fetch(pod, "&tailLines=1");
+                if (text != null && isCut(text)) {
+                    return Optional.of("[... the log is left out, because its last line has more than "
+                            + (MAX_READ_BYTES >> 20) + " MiB ...]");
+                }
             }
             // It is masked first, because a secret that has been cut would not be recognised.
-            return text == null || isCut(text) || text.startsWith(REMOVED)
+            return text == null || text.startsWith(REMOVED)
                     ? Optional.empty()
                     : Optional.of(end((longLines ? LEFT_OUT : "") + HeadAndTail.withoutLineEnd(mask.apply(text))));
         } catch (KubernetesClientException e) {

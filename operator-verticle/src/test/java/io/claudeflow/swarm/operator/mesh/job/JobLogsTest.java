@@ -147,6 +147,9 @@ class JobLogsTest {
         log = ("x".repeat(1 << 20) + "\n").repeat(13) + "result";
 
         assertTrue(logs.result(pod("a", "one")).orElseThrow().endsWith("left out ...]\nresult"));
+
+        log = "x".repeat(13 << 20);
+        assertTrue(logs.result(pod("a", "one")).orElseThrow().contains("its last line has more than 12 MiB"));
     }
 
     @Test
