@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -214,6 +215,28 @@ class ServiceMeshTest {
         }
     }
 
+    /** The proxy forwards to whichever port a client names, unless a Server without an authorization selects that port. */
+    @ParameterizedTest
+    @MethodSource("variants")
+    void linkerdsInboundPortLeadsToNoOtherPort(Variant variant) {
+        var swarm = variant.in(LINKERD);
+        var plain = variant.plain();
+        var servers = manual(LINKERD).getLast().path("items");
+        Predicate<Connection> refused = one -> servers.valueStream()
+                .anyMatch(server -> server.at("/spec/port").asInt() == one.port()
+                        && selects(server.at("/spec/podSelector/matchLabels"), one.to()));
+
+        connections(plain, swarm, false).forEach(
+                one -> assertTrue(!swarm.allows(one.from(), one.to(), 4_143) || refused.test(one), one::toString));
+        connections(plain, swarm, true)
+                .forEach(one -> assertFalse(linkerdPort(one) == 4_143 && refused.test(one), one::toString));
+    }
+
+    private static boolean selects(JsonNode labels, Endpoint pod) {
+        return !labels.isEmpty() && labels.propertyStream()
+                .allMatch(label -> label.getValue().asText().equals(pod.labels().get(label.getKey())));
+    }
+
     private static int linkerdPort(Connection one) {
         return one.from().lists(LINKERD_OUT, one.port()) || one.to().lists(LINKERD_IN, one.port()) ? one.port() : 4_143;
     }
@@ -253,9 +276,7 @@ class ServiceMeshTest {
     private static boolean denies(JsonNode policy, Connection one) {
         assertEquals("DENY", policy.at("/spec/action").asText());
         var principal = "*/ns/" + one.from().namespace() + "/sa/" + one.from().account();
-        return policy.at("/spec/selector/matchLabels")
-                .propertyStream()
-                .allMatch(label -> label.getValue().asText().equals(one.to().labels().get(label.getKey())))
+        return selects(policy.at("/spec/selector/matchLabels"), one.to())
                 && has(policy.at("/spec/rules/0/to/0/operation/ports"), String.valueOf(one.port()))
                 && !has(policy.at("/spec/rules/0/from/0/source/notPrincipals"), principal);
     }
