@@ -58,6 +58,9 @@ public final class GitSource {
             return new Fetched(commit, submodules.found());
         } catch (ScratchRepository.Failure e) {
             var error = String.valueOf(e.getMessage());
+            if (error.contains("remote ref") && repository.isEmpty(source.url())) {
+                throw new IOException("the repository is empty; push a first commit to it", e);
+            }
             throw new IOException(error + "; " + advice(e.exitCode, error), e);
         } finally {
             new Folder(repository.folder()).remove();

@@ -52,6 +52,15 @@ record ScratchRepository(Path folder, Map<String, String> environment, Map<Strin
         return git(Map.of(), "", "rev-parse", "FETCH_HEAD^{commit}").strip();
     }
 
+    /** Whether the repository at that address has no branch and no tag. False if it cannot be reached. */
+    boolean isEmpty(String url) throws IOException {
+        try {
+            return git(login, "", "ls-remote", "--heads", "--tags", "--", url).isEmpty();
+        } catch (Failure e) {
+            return false;
+        }
+    }
+
     /** Runs a command with the option -z, and returns its records. Each character stands for one byte, because paths need not be UTF-8. */
     List<String> records(String... arguments) throws IOException {
         return Stream.of(git(Map.of(), "", arguments).split("\0", -1)).filter(text -> !text.isEmpty()).toList();

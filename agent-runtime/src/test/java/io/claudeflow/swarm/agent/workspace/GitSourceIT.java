@@ -102,6 +102,14 @@ class GitSourceIT {
         assertTrue(message.endsWith("check the Secret in git.secretRef"), message);
     }
 
+    @Test
+    void anEmptyRepositoryIsNamedAsOne() throws IOException {
+        git(Map.of("GIT_DIR", folder.resolve("shop").toString()), new byte[0], "init", "--bare", "--template=");
+
+        assertEquals("the repository is empty; push a first commit to it",
+                assertThrows(IOException.class, () -> fetch(TOKEN)).getMessage());
+    }
+
     private GitSource.Fetched fetch(String token) throws IOException {
         var source = new GitSource.Source(url(server) + "/shop", Map.of("password", token.getBytes(UTF_8)),
                 "supplied"::equals);
