@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** The branches and commits of a {@link Forge}, which are reached through git. Any virtual thread; all methods block, and throw {@link ForgeException}. */
 public interface Branches {
+    /** The author of a commit that names none. */
+    String DEFAULT_AUTHOR = "Swarm <swarm@noreply.invalid>";
+
     /**
      * A commit of the swarm. Its tree is that of the base with the changes, wherever it is placed.
      *
@@ -20,7 +23,7 @@ public interface Branches {
 
     /** Where a {@link Commit} goes on its branch. */
     enum Placement {
-        /** It follows the base, and replaces the swarm's earlier commits. */
+        /** It follows the base, and replaces the swarm's earlier commits. If the server refuses that, it follows them too, as a merge commit. */
         REPLACE,
         /** It follows the swarm's last commit on the branch, or the base if there is none. */
         APPEND,
@@ -34,10 +37,11 @@ public interface Branches {
          * The branch has this commit, with the wanted tree. It may have had it before.
          *
          * @param warnings about files that may not be stored as the repository expects
+         * @param hooks those that the base has for the changed files. None of them has run
          */
-        record Done(String commit, List<String> warnings) implements Pushed {
+        record Done(String commit, List<String> warnings, List<Hooks> hooks) implements Pushed {
             public Done(String commit) {
-                this(commit, List.of());
+                this(commit, List.of(), List.of());
             }
         }
 
@@ -50,6 +54,21 @@ public interface Branches {
          * @param tip empty if the branch was deleted
          */
         record ChangedByPerson(String tip) implements Pushed {}
+    }
+
+    /**
+     * The git hooks that a project keeps in one place.
+     *
+     * @param name that of their tool, or the path of their script
+     * @param command runs them for all files; empty if there is no such command
+     */
+    record Hooks(String name, String file, String command) {}
+
+    /** What merging a branch would do to its base. */
+    enum Merge {
+        CHANGES_NOTHING,
+        CHANGES_FILES,
+        CONFLICTS
     }
 
     /** The last commit of the branch; empty if there is no such branch. Unlike the tip of a pull request, it never lags behind a push. */
@@ -75,4 +94,14 @@ public interface Branches {
 
     /** Looks in the history of that tip for the commit that an earlier {@link #push} has placed directly on its base. */
     Optional<String> find(Commit commit, String tip);
+
+    /** Whether that commit is the tip or one of its nearer ancestors. */
+    boolean contains(String tip, String commit);
+
+    /**
+     * Changes nothing on the server.
+     *
+     * @param tip that of a branch on which only the swarm has committed
+     */
+    Merge tryMerge(String tip, String baseTip);
 }

@@ -68,6 +68,7 @@ public interface Forge {
 
     /**
      * Fails unless the token may push and open pull requests, as far as the server says so without a change. The message names the missing right.
+     * It also fails if the repository is empty.
      *
      * @param issues whether it also has to read issues and comment on them
      */
@@ -81,10 +82,10 @@ public interface Forge {
     Branches branches();
 
     /**
-     * The rule that would refuse a push to that branch, which does not have to exist. Nothing is left behind. Empty if the token may push there, and also
-     * if the server does not say.
+     * The rules that a push to that branch has to obey, as far as the server shows them. The branch does not have to exist, and no branch is changed.
+     * Rules that the token may bypass are left out.
      */
-    Optional<String> whyPushIsForbidden(String branch);
+    List<BranchRule> rules(String branch);
 
     /** The newest pull request from that branch of this repository, in any state. It is found also after its branch was deleted. */
     Optional<PullRequest> newestPullRequest(String branch);
@@ -96,6 +97,9 @@ public interface Forge {
     Opened open(Proposal proposal);
 
     void describe(long pullRequest, String description);
+
+    /** Closes it and replaces its description, in one request. Its branch stays. */
+    void close(long pullRequest, String description);
 
     /** Whether issues and pull requests can get that label, in any case of its letters. True if the server does not say. */
     boolean hasLabel(String label);

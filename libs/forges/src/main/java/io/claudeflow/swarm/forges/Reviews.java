@@ -2,7 +2,9 @@ package io.claudeflow.swarm.forges;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -62,9 +64,34 @@ public interface Reviews {
      * The text of a review, or a comment on a file.
      *
      * @param path empty for the text of a review
-     * @param line in the version of the file that was reviewed; 0 if it is about no single line, or about one that the pull request removes
+     * @param spans the lines that it is about; none for a whole file, and two for a range that has lines of both sides of the diff
      */
-    record Remark(String user, boolean bot, String path, int line, String text) {}
+    record Remark(String user, boolean bot, String path, List<Span> spans, String text) {}
+
+    /**
+     * Lines of a file as a reviewer has seen them. They are counted from 1.
+     *
+     * @param commit in which they have these numbers; empty if the server does not say
+     * @param inBase whether they are on the left side of the diff
+     * @param text the lines, each with a line feed; empty if the server has not sent them with the comment
+     */
+    record Span(String path, String commit, boolean inBase, int first, int last, String text) {}
+
+    /**
+     * What has become of a {@link Span}.
+     *
+     * @param text the lines as they were reviewed; empty if they cannot be read
+     * @param line where they begin in the last commit of the branch, or about where if they have changed; otherwise 0
+     */
+    record Excerpt(String text, Fate fate, int line) {
+        /** That of lines in the base is unknown. */
+        public enum Fate {
+            UNCHANGED,
+            CHANGED,
+            FILE_GONE,
+            UNKNOWN
+        }
+    }
 
     /**
      * A commit status, a check or a job of CI. The description and the address may be empty.
@@ -91,12 +118,15 @@ public interface Reviews {
 
     Conflict conflict(long number);
 
-    /** Whether a rule of the server protects that branch. False if there is no such branch. */
+    /**
+     * Whether a rule of the server protects that branch. False if there is no such branch, and also if its rules are known to hold for all branches and to
+     * let everybody push who may write. {@link Forge#rules} says whether the token may push.
+     */
     boolean isProtected(String branch);
 
     /**
      * The last time that the label was set, even if it has been removed since, and the reviews that request changes. Oldest first. A review is left out
-     * if it was dismissed, or if its author has approved or requested changes again since.
+     * if it was dismissed or withdrawn, or if its author has approved or requested changes again since, even if that later review was dismissed.
      */
     List<Event> events(long number, String label);
 
@@ -106,6 +136,9 @@ public interface Reviews {
      * {@link #comments}.
      */
     List<Remark> unresolved(long number);
+
+    /** Finds these lines in the last commit of the pull request's branch. It reads their files, so ask only for those that are needed. */
+    Map<Span, Excerpt> excerpts(Pull pull, Collection<Span> spans);
 
     /** What has failed in its newest run for the tip of the pull request. */
     Checks failedChecks(Pull pull);

@@ -5,14 +5,17 @@ import io.claudeflow.swarm.forges.ForgeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.revwalk.RevCommit;
 
-/** Reads and moves the branches of one repository, without a working tree. The only files that it fetches are those named .gitattributes. */
+/** Reads and moves the branches of one repository, without a working tree. It fetches single files only where their content decides something. */
 final class GitBranches implements Branches {
     private final GitRemote remote;
     private final Path scratchFolder;
@@ -28,9 +31,10 @@ final class GitBranches implements Branches {
     }
 
     /** The tree that the changes make of the base, with the objects that the server lacks. */
-    private record Draft(ObjectId base, ObjectId tree, boolean unchanged, NewObjects objects, List<String> warnings) {
+    private record Draft(ObjectId base, ObjectId tree, boolean unchanged, NewObjects objects, List<String> warnings,
+            List<Hooks> hooks) {
         Pushed done(ObjectId commit) {
-            return new Pushed.Done(commit.name(), warnings);
+            return new Pushed.Done(commit.name(), warnings, hooks);
         }
 
         boolean isDirectlyBelow(RevCommit commit) {
@@ -50,19 +54,24 @@ final class GitBranches implements Branches {
         });
     }
 
+    boolean isEmpty(String defaultBranch) {
+        return !exists(defaultBranch) && !translated(remote::hasBranches);
+    }
+
     /**
-     * Returns the reason if a rule of Gitea protects the branch from this token. It asks to move the branch from a commit at which it is not. The server
-     * applies its rules first, and git then refuses the move in any case, so nothing changes.
+     * Returns the reason if a rule of Gitea keeps an unsigned commit of this token from the branch. It asks to move the branch from one empty commit to
+     * another, which are always the same two. The server applies its rules first, and git then refuses the move in any case, because no branch is at the
+     * first of them.
      */
-    Optional<String> dryRun(String branch, String defaultBranch) {
+    Optional<String> dryRun(String branch) {
         return translated(() -> {
-            var known = remote.tip(ref(defaultBranch));
-            if (known.isEmpty() || known.equals(remote.tip(ref(branch)))) {
-                return Optional.empty();
-            }
-            return remote.update(ref(branch), known.get(), known.get(), new NewObjects())
-                    .filter(reason -> reason.contains("hook declined") && reason.contains("protected"))
-                    .map(reason -> "a rule forbids pushing to " + branch + " (" + reason + ")");
+            var objects = new NewObjects();
+            var tree = objects.add(Constants.OBJ_TREE, new byte[0]);
+            var trial = new Commit(branch, "", List.of(), "Try the rules", Instant.EPOCH, "", Placement.APPEND, "");
+            var first = objects.add(Constants.OBJ_COMMIT, SwarmCommits.build(trial, tree));
+            var second = objects.add(Constants.OBJ_COMMIT, SwarmCommits.build(trial, tree, first));
+            return remote.update(ref(branch), first, second, objects)
+                    .filter(reason -> reason.contains("hook declined") && reason.contains("protected"));
         });
     }
 
@@ -104,6 +113,37 @@ final class GitBranches implements Branches {
                 : withDraft(commit, draft -> findPushed(commit, draft, id(tip))).map(ObjectId::name);
     }
 
+    @Override
+    public boolean contains(String tip, String commit) {
+        return tip.equals(commit) || translated(() -> ancestor(id(tip), id(commit))).name().equals(commit);
+    }
+
+    @Override
+    public Merge tryMerge(String tip, String baseTip) {
+        return translated(() -> {
+            var ancestor = ancestor(id(tip), id(baseTip));
+            try (var fetched = new FetchedObjects(scratchFolder)) {
+                for (var commit : new HashSet<>(List.of(ancestor, id(tip), id(baseTip)))) {
+                    remote.fetch(commit, true, fetched);
+                }
+                return new TrialMerge(fetched, this::fetchFile).of(ancestor, id(tip), id(baseTip));
+            }
+        });
+    }
+
+    /** The newest commit of the base's history that the tip has too. A merge commit has its base as its last parent. */
+    private ObjectId ancestor(ObjectId tip, ObjectId base) throws IOException {
+        try (var fetched = new FetchedObjects(scratchFolder)) {
+            remote.fetchHistory(tip, base, fetched);
+            var own = Set.copyOf(fetched.commits());
+            var commit = tip;
+            while (own.contains(commit) && fetched.commit(commit).getParentCount() > 0) {
+                commit = List.of(fetched.commit(commit).getParents()).getLast().copy();
+            }
+            return commit;
+        }
+    }
+
     private <T> T withDraft(Commit commit, DraftExchange<T> exchange) {
         var base = id(commit.base());
         return translated(() -> {
@@ -118,7 +158,9 @@ final class GitBranches implements Branches {
                         .apply(archives.written());
                 var objects = new NewObjects();
                 var tree = edited.write(objects);
-                return exchange.run(new Draft(base, tree, tree.equals(baseTree), objects, warnings));
+                var hooks = new GitHooks(new EditedTree(fetched, baseTree), this::fetchFile)
+                        .above(archives.written().keySet());
+                return exchange.run(new Draft(base, tree, tree.equals(baseTree), objects, warnings, hooks));
             }
         });
     }
@@ -128,7 +170,7 @@ final class GitBranches implements Branches {
             return new Pushed.ChangedByPerson("");
         }
         return tip.get().equals(draft.base())
-                ? move(commit, draft, draft.base(), tip)
+                ? move(commit, draft, tip, draft.base())
                 : findPushed(commit, draft, tip.get()).map(draft::done)
                         .orElseGet(() -> new Pushed.ChangedByPerson(tip.get().name()));
     }
@@ -149,29 +191,43 @@ final class GitBranches implements Branches {
     }
 
     private Pushed replaceOrAppend(Commit commit, Draft draft, Optional<ObjectId> tip) throws IOException {
-        var parent = draft.base();
-        if (tip.isPresent()) {
-            var last = fetchCommit(tip.get());
-            boolean appends = commit.placement() == Placement.APPEND;
-            if (SwarmCommits.isReplaceable(last)) {
-                if (draft.tree().equals(last.getTree()) && (appends || draft.isDirectlyBelow(last))) {
-                    return draft.done(last);
-                }
-                parent = appends ? tip.get() : parent;
-            } else if (!last.name().equals(commit.replaceable())) {
-                return new Pushed.ChangedByPerson(last.name());
-            }
+        if (tip.isEmpty()) {
+            return move(commit, draft, tip, draft.base());
         }
-        return move(commit, draft, parent, tip);
+        var last = fetchCommit(tip.get());
+        boolean appends = commit.placement() == Placement.APPEND;
+        if (SwarmCommits.isReplaceable(last)) {
+            if (draft.tree().equals(last.getTree())
+                    && (appends || draft.isDirectlyBelow(last) || contains(last.name(), commit.base()))) {
+                return draft.done(last);
+            }
+            if (appends) {
+                return move(commit, draft, tip, tip.get());
+            }
+        } else if (!last.name().equals(commit.replaceable())) {
+            return new Pushed.ChangedByPerson(last.name());
+        }
+        try {
+            return move(commit, draft, tip, draft.base());
+        } catch (ForgeException e) {
+            if (e.retryAfter().isPresent()) {
+                throw e;
+            }
+            // A rule may forbid only forced pushes. A commit on top of the old ones gives the pull request the same diff.
+            return contains(last.name(), commit.base())
+                    ? move(commit, draft, tip, tip.get())
+                    : move(commit, draft, tip, tip.get(), draft.base());
+        }
     }
 
-    private Pushed move(Commit commit, Draft draft, ObjectId parent, Optional<ObjectId> tip) throws IOException {
+    private Pushed move(Commit commit, Draft draft, Optional<ObjectId> tip, ObjectId... parents) throws IOException {
         var ref = ref(commit.branch());
-        var id = draft.objects().add(Constants.OBJ_COMMIT, SwarmCommits.build(commit, draft.tree(), parent));
+        var id = draft.objects().add(Constants.OBJ_COMMIT, SwarmCommits.build(commit, draft.tree(), parents));
         var refusal = remote.update(ref, tip.orElseGet(ObjectId::zeroId), id, draft.objects());
         if (refusal.isEmpty()) {
             return draft.done(id);
         }
+        draft.objects().remove(id);
         if (!remote.tip(ref).equals(tip)) {
             throw ForgeException.unavailable("the branch " + commit.branch() + " has moved during the push",
                     Duration.ZERO);

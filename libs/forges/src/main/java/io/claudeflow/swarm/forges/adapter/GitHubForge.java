@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.forges.adapter;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.forges.BranchRule;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.Reviews;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A repository on github.com or on GitHub Enterprise Server. */
 final class GitHubForge extends RestForge {
@@ -55,6 +57,7 @@ final class GitHubForge extends RestForge {
         } catch (ForgeException e) {
             throw withResourceOwner(e);
         }
+        checkNotEmpty(name, json);
         // A classic token that may push has all other rights. The rights of a fine-grained one can only be tried.
         if (reply.header("x-oauth-scopes").orElse("").isBlank()) {
             pulls.checkMayPost("/pulls");
@@ -90,31 +93,9 @@ final class GitHubForge extends RestForge {
         return text(repository.get(""), "/default_branch");
     }
 
-    /** Only rulesets are known. The older protection rules are shown only to administrators, and the plan of some repositories has neither. */
     @Override
-    public Optional<String> whyPushIsForbidden(String branch) {
-        var rules = "/rules/branches/" + RestApi.encode(branch) + "?per_page=100";
-        if (!repository.mayRead(rules)) {
-            return Optional.empty();
-        }
-        return repository.list(rules).stream().flatMap(rule -> obstacle(rule, branch).stream()).findFirst();
-    }
-
-    private Optional<String> obstacle(JsonNode rule, String branch) {
-        var problem = switch (text(rule, "/type")) {
-            case "creation" -> branches().exists(branch) ? "" : "forbids creating " + branch;
-            case "update" -> branches().exists(branch) ? "forbids updating " + branch : "";
-            case "required_signatures" ->
-                "demands signed commits on " + branch + ", and the swarm does not sign its commits";
-            default -> "";
-        };
-        if (problem.isEmpty()) {
-            return Optional.empty();
-        }
-        var ruleset = repository.read("/rulesets/" + rule.path("ruleset_id").asLong()).json();
-        return Set.of("never", "pull_requests_only").contains(text(ruleset, "/current_user_can_bypass"))
-                ? Optional.of("the ruleset '" + server.client().quote(text(ruleset, "/name")) + "' " + problem)
-                : Optional.empty();
+    public List<BranchRule> rules(String branch) {
+        return new GitHubRules(this, repository, branch).rules();
     }
 
     @Override
@@ -141,6 +122,14 @@ final class GitHubForge extends RestForge {
     /** Empty for a pull request from a fork. */
     static String ownBranch(JsonNode pull) {
         return pull.at("/head/repo/id").equals(pull.at("/base/repo/id")) ? text(pull, "/head/ref") : "";
+    }
+
+    @Override
+    public Opened open(Proposal proposal) {
+        var opened = super.open(proposal);
+        var ofMerge = new GitHubRules(this, repository, proposal.base()).whyUnsignedCommitsAreNotMerged()
+                .map(rule -> rule + ", and the swarm does not sign its commits; sign them before you merge");
+        return new Opened(opened.pullRequest(), Stream.concat(opened.warnings().stream(), ofMerge.stream()).toList());
     }
 
     @Override
@@ -178,6 +167,11 @@ final class GitHubForge extends RestForge {
     @Override
     public void describe(long pullRequest, String description) {
         var _ = pulls.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description));
+    }
+
+    @Override
+    public void close(long pullRequest, String description) {
+        var _ = pulls.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description, "state", "closed"));
     }
 
     @Override

@@ -2,12 +2,14 @@ package io.claudeflow.swarm.forges.adapter;
 
 import static io.claudeflow.swarm.forges.adapter.RestForge.text;
 import static io.claudeflow.swarm.forges.adapter.RestForge.time;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.JobLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 /** The pull requests of a repository on GitHub. */
 final class GitHubReviews extends RestReviews {
     private static final Map<String, Verdict> VERDICTS = Map.of("APPROVED", Verdict.APPROVE, "CHANGES_REQUESTED",
-            Verdict.REQUEST_CHANGES, "COMMENTED", Verdict.COMMENT);
+            Verdict.REQUEST_CHANGES, "COMMENTED", Verdict.COMMENT, "DISMISSED", Verdict.WITHDRAWN);
     /** Only GraphQL says whether a thread is resolved. The REST API has the comments, and links each reply to the first one of its thread. */
     private static final String THREADS = """
             query($owner: String!, $name: String!, $number: Int!, $after: String) {
@@ -69,9 +71,7 @@ final class GitHubReviews extends RestReviews {
 
     @Override
     public boolean isProtected(String branch) {
-        return repository.getIfPresent("/branches/" + RestApi.encode(branch))
-                .filter(json -> json.path("protected").asBoolean())
-                .isPresent();
+        return new GitHubRules(forge, repository, branch).isProtected();
     }
 
     @Override
@@ -81,11 +81,26 @@ final class GitHubReviews extends RestReviews {
 
     @Override
     List<Review> reviews(long number) {
-        return allReviews(number).filter(review -> VERDICTS.containsKey(text(review, "/state")))
+        var submitted = allReviews(number).filter(review -> VERDICTS.containsKey(text(review, "/state"))).toList();
+        var approvals = submitted.stream().anyMatch(review -> text(review, "/state").equals("DISMISSED"))
+                ? dismissedApprovals(number)
+                : List.<Long>of();
+        return submitted.stream()
                 .map(review -> new Review(review.path("id").asLong(), forge.author(review.path("user")),
-                        VERDICTS.getOrDefault(text(review, "/state"), Verdict.COMMENT), text(review, "/body"),
-                        time(review, "/submitted_at")))
+                        approvals.contains(review.path("id").asLong())
+                                ? Verdict.APPROVE
+                                : VERDICTS.getOrDefault(text(review, "/state"), Verdict.COMMENT),
+                        text(review, "/body"), time(review, "/submitted_at")))
                 .sorted(Comparator.comparing(Review::time))
+                .toList();
+    }
+
+    /** A dismissed review loses its verdict, which only the event still has. */
+    private List<Long> dismissedApprovals(long number) {
+        return GitHubForge.events(pulls, number)
+                .stream()
+                .filter(event -> text(event, "/dismissed_review/state").equalsIgnoreCase("approved"))
+                .map(event -> event.at("/dismissed_review/review_id").asLong())
                 .toList();
     }
 
@@ -136,9 +151,37 @@ final class GitHubReviews extends RestReviews {
 
     private Remark remark(JsonNode comment) {
         var author = forge.author(comment.path("user"));
-        boolean hasLine = !text(comment, "/side").equals("LEFT") && !text(comment, "/subject_type").equals("file");
         return new Remark(author.name(), author.bot(), text(comment, "/path"),
-                hasLine ? comment.path("original_line").asInt() : 0, text(comment, "/body"));
+                text(comment, "/subject_type").equals("file") ? List.of() : spans(comment), text(comment, "/body"));
+    }
+
+    /** The hunk is that of the reviewed commit, and ends with the last line of the comment. */
+    private static List<Span> spans(JsonNode comment) {
+        var hunk = DiffRow.of(text(comment, "/diff_hunk"));
+        boolean endsInBase = text(comment, "/side").equals("LEFT");
+        boolean isRange = comment.hasNonNull("original_start_line");
+        boolean beginsInBase = isRange && comment.hasNonNull("start_side")
+                ? text(comment, "/start_side").equals("LEFT")
+                : endsInBase;
+        var end = DiffRow.at(hunk, endsInBase, comment.path("original_line").asInt());
+        var start = isRange ? DiffRow.at(hunk, beginsInBase, comment.path("original_start_line").asInt()) : end;
+        return Stream.of(beginsInBase, endsInBase)
+                .distinct()
+                .flatMap(base -> start
+                        .spanTo(end, base, text(comment, "/path"), base ? "" : text(comment, "/original_commit_id"), hunk)
+                        .stream())
+                .toList();
+    }
+
+    /** A file of more than 1 MB comes without its content. */
+    @Override
+    MovedLines.Content file(String commit, String path) {
+        return repository.getIfPresent("/contents/" + encodePath(path) + "?ref=" + commit)
+                .map(json -> text(json, "/encoding").equals("base64")
+                        ? new MovedLines.Content(
+                                new String(Base64.getMimeDecoder().decode(text(json, "/content")), UTF_8), false)
+                        : MovedLines.Content.UNKNOWN)
+                .orElse(MovedLines.Content.MISSING);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.forges.adapter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.claudeflow.swarm.forges.BranchRule;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.Reviews;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
 /** A project on GitLab. */
 final class GitLabForge extends RestForge {
     private static final int DEVELOPER = 30;
-    private static final int ADMINISTRATOR = 60;
     /** The notes with which GitLab records an edit. They are in English for every user, and newer ones begin with a tag of HTML. */
     private static final Pattern EDIT_NOTE = Pattern
             .compile("changed (the )?(description|title)|marked the (task|checklist item)");
@@ -45,6 +45,7 @@ final class GitLabForge extends RestForge {
         require(!issues || !text(json, "/issues_access_level").equals("disabled"),
                 "issues are turned off in the settings of " + name);
         checkMayPush();
+        checkNotEmpty(name, json);
         // A token with the scopes read_api and write_repository gets this far.
         project.checkMayPost("/merge_requests");
     }
@@ -54,39 +55,13 @@ final class GitLabForge extends RestForge {
         return text(project.get(""), "/default_branch");
     }
 
-    /** If several rules match a branch, the most permissive one holds. Older servers show the rules only to maintainers. */
     @Override
-    public Optional<String> whyPushIsForbidden(String branch) {
-        var path = "/protected_branches?per_page=100";
-        var rules = project.mayRead(path)
-                ? project.list(path).stream().filter(rule -> matches(text(rule, "/name"), branch)).toList()
-                : List.<JsonNode>of();
-        if (rules.isEmpty()) {
-            return Optional.empty();
-        }
-        return project.getIfPresent("/members/all/" + ownUser())
-                .filter(member -> rules.stream()
-                        .flatMap(rule -> rule.path("push_access_levels").valueStream())
-                        .noneMatch(grant -> mayAdmit(grant, member)))
-                .map(_ -> "the rule for the protected branches '"
-                        + server.client().quote(text(rules.getFirst(), "/name"))
-                        + "' does not let the token's user push to " + branch);
+    public List<BranchRule> rules(String branch) {
+        return rulesOf(branch).rules();
     }
 
-    /** A star stands for any text, including slashes. */
-    private static boolean matches(String pattern, String branch) {
-        return branch
-                .matches(Stream.of(pattern.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
-    }
-
-    /** A member's role does not show their groups, or whether they are an administrator. The level 0 admits nobody. */
-    private static boolean mayAdmit(JsonNode grant, JsonNode member) {
-        int level = grant.path("access_level").asInt();
-        if (grant.hasNonNull("user_id")) {
-            return text(grant, "/user_id").equals(text(member, "/id"));
-        }
-        return grant.hasNonNull("group_id") || level == ADMINISTRATOR
-                || level > 0 && level <= member.path("access_level").asInt();
+    GitLabRules rulesOf(String branch) {
+        return new GitLabRules(server, project, name, branch);
     }
 
     @Override
@@ -165,6 +140,12 @@ final class GitLabForge extends RestForge {
     @Override
     public void describe(long pullRequest, String description) {
         var _ = project.write("PUT", "/merge_requests/" + pullRequest, Map.of("description", description));
+    }
+
+    @Override
+    public void close(long pullRequest, String description) {
+        var _ = project.write("PUT", "/merge_requests/" + pullRequest,
+                Map.of("description", description, "state_event", "close"));
     }
 
     @Override

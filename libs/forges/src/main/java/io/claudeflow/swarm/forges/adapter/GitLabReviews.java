@@ -11,12 +11,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The merge requests of a project on GitLab. */
 final class GitLabReviews extends RestReviews {
     /** The state of a reviewer has no id and no time of its own, but these notes of the server record each change. They are in English for every user. */
     private static final Map<String, Verdict> VERDICTS = Map.of("approved this merge request", Verdict.APPROVE,
             "requested changes", Verdict.REQUEST_CHANGES);
+    private static final Pattern LINE_CODE = Pattern.compile("\\w+_(\\d{1,9})_(\\d{1,9})");
 
     private final GitLabForge forge;
     private final RestApi project;
@@ -58,9 +60,7 @@ final class GitLabReviews extends RestReviews {
 
     @Override
     public boolean isProtected(String branch) {
-        return project.getIfPresent("/repository/branches/" + RestApi.encode(branch))
-                .filter(json -> json.path("protected").asBoolean())
-                .isPresent();
+        return forge.rulesOf(branch).isProtected();
     }
 
     @Override
@@ -70,10 +70,25 @@ final class GitLabReviews extends RestReviews {
 
     @Override
     List<Review> reviews(long number) {
-        return forge.notes(path(number))
+        var notes = forge.notes(path(number))
                 .filter(note -> note.path("system").asBoolean() && VERDICTS.containsKey(text(note, "/body")))
+                .toList();
+        var waiting = notes.isEmpty() ? List.<String>of() : reviewersWithoutVerdict(number);
+        return notes.stream()
                 .map(note -> new Review(note.path("id").asLong(), forge.author(note.path("author")),
-                        VERDICTS.getOrDefault(text(note, "/body"), Verdict.COMMENT), "", time(note, "/created_at")))
+                        waiting.contains(text(note, "/author/id"))
+                                ? Verdict.WITHDRAWN
+                                : VERDICTS.getOrDefault(text(note, "/body"), Verdict.COMMENT),
+                        "", time(note, "/created_at")))
+                .toList();
+    }
+
+    /** Their ids. Removing a request for changes leaves no note, and only resets the state of its reviewer. */
+    private List<String> reviewersWithoutVerdict(long number) {
+        return project.list(path(number) + "/reviewers?per_page=100")
+                .stream()
+                .filter(reviewer -> text(reviewer, "/state").equals("unreviewed"))
+                .map(reviewer -> text(reviewer, "/user/id"))
                 .toList();
     }
 
@@ -87,9 +102,53 @@ final class GitLabReviews extends RestReviews {
                 .map(note -> {
                     var author = forge.author(note.path("author"));
                     return new Remark(author.name(), author.bot(), text(note, "/position/new_path"),
-                            note.at("/position/new_line").asInt(), text(note, "/body"));
+                            spans(note.path("position")), text(note, "/body"));
                 })
                 .toList();
+    }
+
+    /** After a push, GitLab moves the position to the new commit, but may leave its range as it was. So the range is moved until it ends at the position. */
+    private static List<Span> spans(JsonNode position) {
+        var own = row(position, 0, 0);
+        var start = own;
+        var end = own;
+        var range = position.path("line_range");
+        if (range.hasNonNull("start") && range.hasNonNull("end")) {
+            start = row(range.path("start"), 0, 0);
+            end = row(range.path("end"), 0, 0);
+            if (own.inBranch() ? own.newLine() != start.newLine() : own.oldLine() != start.oldLine()) {
+                int oldShift = own.inBase() ? own.oldLine() - end.oldLine() : 0;
+                int newShift = own.inBranch() ? own.newLine() - end.newLine() : 0;
+                start = row(range.path("start"), oldShift, newShift);
+                end = row(range.path("end"), oldShift, newShift);
+            }
+        }
+        var spans = new ArrayList<Span>();
+        if (!start.inBranch() || !end.inBranch()) {
+            start.spanTo(end, true, text(position, "/old_path"), text(position, "/base_sha"), List.of())
+                    .ifPresent(spans::add);
+        }
+        if (start.inBranch() || end.inBranch()) {
+            start.spanTo(end, false, text(position, "/new_path"), text(position, "/head_sha"), List.of())
+                    .ifPresent(spans::add);
+        }
+        return List.copyOf(spans);
+    }
+
+    /** The code of a line ends with its numbers on both sides. A comment on a file or an image has no numbers. */
+    private static DiffRow row(JsonNode line, int oldShift, int newShift) {
+        var code = LINE_CODE.matcher(text(line, "/line_code"));
+        boolean hasCode = code.matches();
+        boolean hasNumber = line.hasNonNull("old_line") || line.hasNonNull("new_line");
+        return new DiffRow(line.path("old_line").asInt(hasCode ? Integer.parseInt(code.group(1)) : 0) + oldShift,
+                line.path("new_line").asInt(hasCode ? Integer.parseInt(code.group(2)) : 0) + newShift,
+                hasNumber ? line.hasNonNull("old_line") : !text(line, "/type").equals("new"),
+                hasNumber ? line.hasNonNull("new_line") : !text(line, "/type").equals("old"), null);
+    }
+
+    @Override
+    MovedLines.Content file(String commit, String path) {
+        return rawFile(project, "/repository/files/" + RestApi.encode(path) + "/raw?ref=" + commit);
     }
 
     /** Any comment can be resolved here. The token's own ones stay, because they record what has been done. */

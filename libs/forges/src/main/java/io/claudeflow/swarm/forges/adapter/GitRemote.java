@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectId;
 import org.jspecify.annotations.Nullable;
 
@@ -62,11 +64,19 @@ final class GitRemote {
     }
 
     Optional<ObjectId> tip(String ref) throws IOException {
+        return firstRef(ref, ref::equals);
+    }
+
+    boolean hasBranches() throws IOException {
+        return firstRef(Constants.R_HEADS, name -> name.startsWith(Constants.R_HEADS)).isPresent();
+    }
+
+    private Optional<ObjectId> firstRef(String prefix, Predicate<String> wanted) throws IOException {
         var tips = new ArrayList<ObjectId>();
-        var request = line("command=ls-refs") + DELIMITER + line("ref-prefix " + ref) + FLUSH;
+        var request = line("command=ls-refs") + DELIMITER + line("ref-prefix " + prefix) + FLUSH;
         post(uploads(), HttpRequest.BodyPublishers.ofString(request), QUERY_TIMEOUT, payload -> {
             var fields = new String(payload, UTF_8).strip().split(" ", 3);
-            if (fields.length > 1 && fields[1].equals(ref) && ObjectId.isId(fields[0])) {
+            if (tips.isEmpty() && fields.length > 1 && wanted.test(fields[1]) && ObjectId.isId(fields[0])) {
                 tips.add(ObjectId.fromString(fields[0]));
             }
         });

@@ -1,7 +1,10 @@
 package io.claudeflow.swarm.forges.adapter;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.forges.BranchRule;
+import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.Reviews;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +53,11 @@ final class GiteaForge extends RestForge {
         require(json.at("/permissions/push").asBoolean(),
                 "the token may not push to " + name + "; it needs " + repository.right());
         checkMayPush();
+        checkNotEmpty(name, json);
+        if (json.path("empty").asBoolean()) {
+            throw ForgeException.unavailable("the server has not yet recorded the first push to " + name,
+                    Duration.ZERO);
+        }
         if (withIssues) {
             require(json.path("has_issues").asBoolean(true) && !json.hasNonNull("external_tracker"),
                     "issues are turned off in the settings of " + name);
@@ -65,8 +73,14 @@ final class GiteaForge extends RestForge {
 
     /** The API shows the rules only to administrators. */
     @Override
-    public Optional<String> whyPushIsForbidden(String branch) {
-        return dryRun(branch);
+    public List<BranchRule> rules(String branch) {
+        return branches().dryRun(branch)
+                .map(reason -> reason.contains("from unverified commit")
+                        ? new BranchRule(BranchRule.Subject.SIGNATURE, "a rule demands signed commits on " + branch)
+                        : new BranchRule(BranchRule.Subject.PUSH,
+                                "a rule forbids pushing to " + branch + " (" + reason + ")"))
+                .stream()
+                .toList();
     }
 
     @Override
@@ -131,6 +145,11 @@ final class GiteaForge extends RestForge {
     @Override
     public void describe(long pullRequest, String description) {
         var _ = repository.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description));
+    }
+
+    @Override
+    public void close(long pullRequest, String description) {
+        var _ = repository.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description, "state", "closed"));
     }
 
     /** The labels of an organisation need the scope read:organization, which the token does not need otherwise. */

@@ -71,19 +71,28 @@ final class GiteaReviews extends RestReviews {
     /** A review has the time of its first draft. The timeline says when it was submitted. */
     @Override
     List<Review> reviews(long number) {
-        var standing = new HashMap<Long, JsonNode>();
-        submitted(number).filter(review -> !review.path("dismissed").asBoolean())
-                .forEach(review -> standing.put(review.path("id").asLong(), review));
+        var byId = new HashMap<Long, JsonNode>();
+        submitted(number).forEach(review -> byId.put(review.path("id").asLong(), review));
+        var timeline = forge.timeline(number);
+        var dismissals = timeline.stream()
+                .filter(event -> text(event, "/type").equals("dismiss_review"))
+                .map(event -> event.path("review_id").asLong())
+                .toList();
         var reviews = new ArrayList<Review>();
-        for (var event : forge.timeline(number)) {
-            var review = text(event, "/type").equals("review")
-                    ? standing.remove(event.path("review_id").asLong())
-                    : null;
+        for (var event : timeline) {
+            long id = event.path("review_id").asLong();
+            var review = text(event, "/type").equals("review") ? byId.remove(id) : null;
             if (review != null) {
+                var verdict = VERDICTS.getOrDefault(text(review, "/state"), Verdict.COMMENT);
+                // A further verdict of the same person also marks a review as dismissed, but without an event, and does not take its words back.
+                boolean withdrawn = verdict == Verdict.REQUEST_CHANGES && review.path("dismissed").asBoolean()
+                        && (dismissals.contains(id) || byId.values()
+                                .stream()
+                                .noneMatch(later -> later.at("/user/id").equals(review.at("/user/id"))
+                                        && !text(later, "/state").equals("COMMENT")));
                 // An edit of the review's text changes only the event.
-                reviews.add(new Review(review.path("id").asLong(), forge.author(review.path("user")),
-                        VERDICTS.getOrDefault(text(review, "/state"), Verdict.COMMENT), forge.body(event),
-                        time(event, "/created_at")));
+                reviews.add(new Review(id, forge.author(review.path("user")), withdrawn ? Verdict.WITHDRAWN : verdict,
+                        forge.body(event), time(event, "/created_at")));
             }
         }
         return reviews;
@@ -100,7 +109,11 @@ final class GiteaReviews extends RestReviews {
     @Override
     List<Remark> threads(long number) {
         var threads = new LinkedHashMap<List<String>, List<JsonNode>>();
-        submitted(number).filter(review -> review.path("comments_count").asInt(1) > 0)
+        var reviews = submitted(number).toList();
+        var commits = new HashMap<String, String>();
+        reviews.forEach(review -> commits.put(text(review, "/id"), text(review, "/commit_id")));
+        reviews.stream()
+                .filter(review -> review.path("comments_count").asInt(1) > 0)
                 .flatMap(review -> repository
                         .list("/pulls/" + number + "/reviews/" + review.path("id").asLong() + "/comments")
                         .stream())
@@ -109,8 +122,11 @@ final class GiteaReviews extends RestReviews {
         return threads.values()
                 .stream()
                 .filter(thread -> !thread.getFirst().hasNonNull("resolver"))
-                .flatMap(List::stream)
-                .map(this::remark)
+                .flatMap(thread -> {
+                    var first = thread.getFirst();
+                    var spans = spans(first, commits.getOrDefault(text(first, "/pull_request_review_id"), ""));
+                    return thread.stream().map(comment -> remark(comment, spans));
+                })
                 .toList();
     }
 
@@ -120,10 +136,26 @@ final class GiteaReviews extends RestReviews {
                 .toList();
     }
 
-    private Remark remark(JsonNode comment) {
+    private Remark remark(JsonNode comment, List<Span> spans) {
         var author = forge.author(comment.path("user"));
-        return new Remark(author.name(), author.bot(), text(comment, "/path"), comment.path("position").asInt(),
-                forge.body(comment));
+        return new Remark(author.name(), author.bot(), text(comment, "/path"), spans, forge.body(comment));
+    }
+
+    /**
+     * A line on the left side is in {@code original_position}.
+     *
+     * @param commit that of the review. The comment's own is the one that last changed the line, where it may have had another number
+     */
+    private static List<Span> spans(JsonNode comment, String commit) {
+        boolean base = comment.path("position").asInt() == 0;
+        var hunk = DiffRow.of(text(comment, "/diff_hunk"));
+        var row = DiffRow.at(hunk, base, comment.path(base ? "original_position" : "position").asInt());
+        return row.spanTo(row, base, text(comment, "/path"), base ? "" : commit, hunk).stream().toList();
+    }
+
+    @Override
+    MovedLines.Content file(String commit, String path) {
+        return rawFile(repository, "/raw/" + encodePath(path) + "?ref=" + commit);
     }
 
     @Override

@@ -41,6 +41,10 @@ final class NewObjects {
         return id;
     }
 
+    void remove(ObjectId id) {
+        entries.remove(id);
+    }
+
     void addFile(ObjectId id, long size, Content content) {
         entries.put(id, new Entry(Constants.OBJ_BLOB, size, content));
     }

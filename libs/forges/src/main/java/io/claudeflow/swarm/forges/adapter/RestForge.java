@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.forges.adapter;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
 import java.time.DateTimeException;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -194,8 +196,22 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
         }
     }
 
-    Optional<String> dryRun(String branch) {
-        return branches.dryRun(branch, defaultBranch());
+    /** For what the server need not show. A missing node if it refuses the request. */
+    static JsonNode unlessRefused(Supplier<JsonNode> request) {
+        try {
+            return request.get();
+        } catch (ForgeException e) {
+            if (e.retryAfter().isPresent()) {
+                throw e;
+            }
+            return MissingNode.getInstance();
+        }
+    }
+
+    /** Git is asked, because what the API says lags behind the first push. */
+    void checkNotEmpty(String name, JsonNode repository) {
+        require(!branches.isEmpty(text(repository, "/default_branch")),
+                name + " is empty; push a first commit to it, because a pull request needs a branch to be merged into");
     }
 
     void checkMayPush() {

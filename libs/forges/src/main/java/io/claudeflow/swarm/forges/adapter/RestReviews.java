@@ -2,15 +2,20 @@ package io.claudeflow.swarm.forges.adapter;
 
 import static io.claudeflow.swarm.forges.adapter.RestForge.text;
 import static io.claudeflow.swarm.forges.adapter.RestForge.time;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.forges.adapter.RestForge.Author;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -18,14 +23,19 @@ import java.util.stream.Stream;
 
 /** What the reviews of all kinds of servers have in common: which of them still count, and how the diffs of files are joined. */
 abstract sealed class RestReviews implements Reviews permits GitHubReviews, GitLabReviews, GiteaReviews {
+    /** The lines of a larger file are not looked up. */
+    static final int MAX_FILE_BYTES = 1 << 20;
+
     /** What a reviewer has decided. */
     enum Verdict {
         APPROVE,
         REQUEST_CHANGES,
+        /** A request for changes that was dismissed or taken back. It takes its author's earlier requests with it. */
+        WITHDRAWN,
         COMMENT
     }
 
-    /** A review that has been submitted, and was not dismissed. */
+    /** A review that has been submitted. An approval that was dismissed stays one, because it has settled its author's earlier reviews. */
     record Review(long id, Author author, Verdict verdict, String text, Instant time) {}
 
     /**
@@ -60,6 +70,8 @@ abstract sealed class RestReviews implements Reviews permits GitHubReviews, GitL
     /** The comments of the threads that are not resolved. */
     abstract List<Remark> threads(long number);
 
+    abstract MovedLines.Content file(String commit, String path);
+
     @Override
     public List<Event> events(long number, String label) {
         var reviews = reviews(number);
@@ -76,10 +88,56 @@ abstract sealed class RestReviews implements Reviews permits GitHubReviews, GitL
     public List<Remark> unresolved(long number) {
         var reviews = reviews(number);
         var texts = reviews.stream()
-                .filter(review -> !review.text().isBlank() && review.verdict() != Verdict.APPROVE
-                        && laterVerdicts(reviews, review).noneMatch(Verdict.APPROVE::equals))
-                .map(review -> new Remark(review.author().name(), review.author().bot(), "", 0, review.text()));
+                .filter(review -> !review.text().isBlank() && stands(reviews, review))
+                .map(review -> new Remark(review.author().name(), review.author().bot(), "", List.of(), review.text()));
         return Stream.concat(texts, threads(number).stream()).toList();
+    }
+
+    private static boolean stands(List<Review> reviews, Review review) {
+        var later = laterVerdicts(reviews, review).toList();
+        return !later.contains(Verdict.APPROVE) && switch (review.verdict()) {
+            case APPROVE, WITHDRAWN -> false;
+            case REQUEST_CHANGES -> !later.contains(Verdict.WITHDRAWN);
+            case COMMENT -> true;
+        };
+    }
+
+    @Override
+    public Map<Span, Excerpt> excerpts(Pull pull, Collection<Span> spans) {
+        var excerpts = new HashMap<Span, Excerpt>();
+        if (!spans.isEmpty()) {
+            var lines = new MovedLines(this::fileIfReadable, forge.branches().tip(pull.branch()).orElse(pull.tip()));
+            spans.stream()
+                    .sorted(Comparator.comparing(Span::path))
+                    .forEach(span -> excerpts.computeIfAbsent(span, lines::find));
+        }
+        return excerpts;
+    }
+
+    /** A comment is of use without its lines too. */
+    private MovedLines.Content fileIfReadable(String commit, String path) {
+        try {
+            return file(commit, path);
+        } catch (ForgeException e) {
+            if (e.retryAfter().isPresent()) {
+                throw e;
+            }
+            return MovedLines.Content.UNKNOWN;
+        }
+    }
+
+    /** Reads a resource that is the content of a file. */
+    static MovedLines.Content rawFile(RestApi api, String resource) {
+        return api.download(resource, MAX_FILE_BYTES)
+                .map(content -> content.isComplete()
+                        ? new MovedLines.Content(new String(content.bytes(), UTF_8), false)
+                        : MovedLines.Content.UNKNOWN)
+                .orElse(MovedLines.Content.MISSING);
+    }
+
+    /** Keeps the slashes. */
+    static String encodePath(String path) {
+        return RestApi.encode(path).replace("%2F", "/");
     }
 
     /** On most servers, a pull request is an issue too. */

@@ -34,13 +34,13 @@ final class SwarmCommits {
 
     private SwarmCommits() {}
 
-    static byte[] build(Branches.Commit commit, ObjectId tree, ObjectId parent) throws IOException {
+    static byte[] build(Branches.Commit commit, ObjectId tree, ObjectId... parents) throws IOException {
         boolean stays = commit.placement() == Branches.Placement.ON_TIP;
         boolean named = !commit.author().isEmpty();
         var author = named ? namedAuthor(commit) : new PersonIdent(NAME, EMAIL, commit.time(), ZoneOffset.UTC);
         var builder = new CommitBuilder();
         builder.setTreeId(tree);
-        builder.setParentId(parent);
+        builder.setParentIds(parents);
         builder.setAuthor(author);
         builder.setCommitter(stays && isSwarm(author)
                 ? new PersonIdent(FOLLOW_UP_NAME, EMAIL, commit.time(), ZoneOffset.UTC)

@@ -25,6 +25,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules for the swarm's branches that only a mock can put to the test, with the real git program behind it. */
 class BranchesIT {
@@ -83,9 +85,10 @@ class BranchesIT {
         var changes = project.clone.changes(plain("b/new", "1"));
         var onServer = server.repository("shop").folder;
         project.push(base, false, changes);
-        Programs.text(onServer, "git", "config", "receive.denyNonFastForwards", "true");
+        Programs.text(onServer, "git", "config", "receive.maxInputSize", "1");
         var other = project.clone.changes(plain("b/new", "2"));
-        assertRefused("non-fast-forward", () -> project.push(base, false, other));
+        assertRefused("refuses the push", () -> project.push(base, false, other));
+        Programs.text(onServer, "git", "config", "--unset", "receive.maxInputSize");
         server.interceptor = request -> {
             if (request.path().endsWith("/git-receive-pack")) {
                 Programs.text(onServer, "git", "branch", "-f", BRANCH, base);
@@ -156,17 +159,55 @@ class BranchesIT {
     }
 
     @Test
-    void aDryRunFindsAProtectedBranchAndLeavesNothingBehind() throws IOException {
+    void aDryRunFindsAProtectedBranchAndCreatesNoBranch() throws IOException {
         project.clone.push("main", plain("file", "1"));
         var onServer = server.repository("shop").folder;
         var branches = (GitBranches) project.forge.branches();
-        assertEquals(Optional.empty(), branches.dryRun(BRANCH, "main"));
+        assertEquals(Optional.empty(), branches.dryRun(BRANCH));
 
         var hook = Files.writeString(Files.createDirectories(onServer.resolve("hooks")).resolve("pre-receive"),
                 "#!/bin/sh\necho Not allowed to push to protected branch; exit 1\n");
         assertTrue(hook.toFile().setExecutable(true));
 
-        assertTrue(branches.dryRun(BRANCH, "main").orElseThrow().contains("Not allowed to push"));
+        assertTrue(branches.dryRun(BRANCH).orElseThrow().contains("Not allowed to push"));
         assertEquals("refs/heads/main", Programs.text(onServer, "git", "for-each-ref", "--format=%(refname)"));
+    }
+
+    @Test
+    void hooksAreFoundAtTheTopAndAboveTheChangedFilesEvenIfThePatchRemovesThem() throws IOException {
+        var clone = project.clone;
+        var base = clone.push("main", plain(".pre-commit-config.yaml", "repos"), plain(".config/lefthook.toml", ""),
+                plain("web/.husky/pre-commit", ""), plain("other/.husky/pre-commit", ""),
+                plain("package.json", "{\"simple-git-hooks\": {}, \"devDependencies\": {\"husky\": \"9\"}}"),
+                new Clone.File(".githooks", 0160000, "x"));
+
+        var pushed = project.forge.branches()
+                .push(Project.commit(base, false, "",
+                        clone.changes(plain("b/web/src/new", "1"), plain("a/.pre-commit-config.yaml", "repos"))));
+
+        assertEquals(List.of(".pre-commit-config.yaml", ".config/lefthook.toml", "web/.husky/pre-commit", "package.json"),
+                ((Branches.Pushed.Done) pushed).hooks().stream().map(Branches.Hooks::file).toList());
+    }
+
+    /** Each character is a line. The branch changes abcde to aBcde, and deletes another file. */
+    @ParameterizedTest
+    @CsvSource({"aBcde, true, CHANGES_NOTHING", "aBcdE, true, CHANGES_NOTHING", "aBcde, false, CHANGES_FILES",
+        "abcdE, true, CHANGES_FILES", "aXcde, true, CONFLICTS", "'', true, CONFLICTS"})
+    void aTrialMergeShowsWhetherTheBaseHasTheChangesOfABranch(String inBase, boolean deletes, Branches.Merge expected)
+            throws IOException {
+        var clone = project.clone;
+        clone.push("main", plain("old", "1"));
+        var base = clone.push("main", lines("src/file", "abcde"));
+        var tip = project.push(base, false,
+                clone.changes(lines("a/src/file", "abcde"), lines("b/src/file", "aBcde"), plain("a/old", "1")));
+        clone.push("main", lines("src/file", inBase), lines("src/unrelated", "x"));
+        var moved = clone.push("main", deletes ? lines("old", "") : plain("old", "1"));
+
+        assertEquals(expected, project.forge.branches().tryMerge(tip, moved));
+    }
+
+    /** Without lines, it is deleted. */
+    private static Clone.File lines(String path, String lines) {
+        return new Clone.File(path, lines.isEmpty() ? 0 : 0100644, lines.replaceAll(".", "$0\n"));
     }
 }

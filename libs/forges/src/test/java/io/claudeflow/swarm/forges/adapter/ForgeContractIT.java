@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.CONCURRENT)
 class ForgeContractIT {
     @Nested
-    class OnGitLab extends ForgeContract {
+    class OnGitLab extends ForgeContract implements ServerContract {
         @Override
         protected TestServer start(Path folder) throws IOException {
             return new MockGitLab(folder).start();
@@ -49,7 +49,7 @@ class ForgeContractIT {
 
     @Nested
     @Tag("thorough")
-    class OnGitea extends ForgeContract {
+    class OnGitea extends ForgeContract implements ServerContract {
         @Override
         protected TestServer start(Path folder) {
             if (System.getenv("SWARM_TEST_GITEA") == null) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ class GitHubIT {
 
     @Test
     void anAppRecognisesItsCommentsAfterItsTokenIsRenewedAndNobodyElses() {
+        project.clone.push("main");
         long issue = server.openIssue("shop", "title");
         var first = project.open("ghs_1" + server.token("app"));
         first.checkAccess(true);
@@ -72,6 +74,7 @@ class GitHubIT {
 
     @Test
     void theSettingThatKeepsActionsFromOpeningPullRequestsIsNamed() {
+        project.clone.push("main");
         var refusal = Response.error(403, "GitHub Actions is not permitted to create or approve pull requests.");
         server.interceptor = request -> Optional.of(refusal)
                 .filter(_ -> request.method().equals("POST") && request.path().endsWith("/pulls"));
@@ -112,8 +115,76 @@ class GitHubIT {
     @Test
     void aRuleThatLetsTheUserPassOrThatIsHiddenIsNoObstacle() {
         server.reviewers().forbid("shop", "swarm/");
-        assertEquals(Optional.empty(), project.open(server.token("maintainer")).whyPushIsForbidden(BRANCH));
-        server.interceptor = _ -> Optional.of(Response.error(403, "Forbidden"));
-        assertEquals(Optional.empty(), project.forge.whyPushIsForbidden(BRANCH));
+        assertEquals(List.of(), project.open(server.token("maintainer")).rules(BRANCH));
+        server.interceptor = request -> Optional.of(Response.error(403, "Forbidden"))
+                .filter(_ -> request.path().matches(".*/(rules/.*)"));
+        assertEquals(List.of(), project.forge.rules(BRANCH));
+    }
+
+    @Test
+    void aRangeHasItsLinesOnEachSideOfTheDiff() {
+        var pull = ServerContract.openWithLines(project);
+        var item = server.repository("shop").item(pull.number());
+        item.addThread(10, 14, "maintainer", "On the right.");
+        item.addThread(-10, -11, "maintainer", "On the left.");
+        item.addThread(-11, 11, "maintainer", "On both sides.");
+
+        assertEquals(List.of("a\nb\nc\nline 12\nline 13\n", "line 10\nline 11\n", "line 11\n", "a\nb\n"),
+                ServerContract.excerpts(project, pull).stream().map(Reviews.Excerpt::text).toList());
+    }
+
+    @Test
+    void aRuleForAllBranchesThatLetsWritersPushProtectsOnlyWithAFurtherRule() {
+        List.of("renovate/x", "release", "stable/1").forEach(branch -> project.clone.push(branch));
+        server.ruleForAllBranches("shop", false);
+        server.reviewers().protect("shop", "release");
+        server.reviewers().forbid("shop", "stable/");
+
+        assertEquals(List.of(false, true, true),
+                Stream.of("renovate/x", "release", "stable/1").map(project.forge.reviews()::isProtected).toList());
+        server.repository("shop").generalRules.add(Map.of("type", "pull_request"));
+        assertTrue(project.open(server.token("maintainer")).reviews().isProtected("renovate/x"));
+    }
+
+    private List<String> subjects(String branch) {
+        return project.forge.rules(branch).stream().map(rule -> (rule.subject() + " " + rule.pattern()).strip()).toList();
+    }
+
+    @Test
+    void rulesetsDifferForANewBranchAndForOneThatExists() {
+        project.clone.push("swarm/old");
+        var rules = server.repository("shop").generalRules;
+        rules.addAll(List.of(Map.of("type", "deletion"), Map.of("type", "pull_request"),
+                Map.of("type", "required_status_checks", "parameters", Map.of("do_not_enforce_on_create", true)),
+                Map.of("type", "branch_name_pattern", "parameters", Map.of("operator", "starts_with", "pattern", "f.")),
+                Map.of("type", "committer_email_pattern", "parameters",
+                        Map.of("operator", "ends_with", "pattern", "@acme.com"))));
+        assertEquals(List.of("BRANCH_NAME ^\\Qf.\\E", "AUTHOR_ADDRESS \\Q@acme.com\\E$"), subjects(BRANCH));
+        assertEquals(List.of("PUSH", "PUSH", "AUTHOR_ADDRESS \\Q@acme.com\\E$"), subjects("swarm/old"));
+
+        rules.clear();
+        rules.addAll(List.of(Map.of("type", "workflows"), Map.of("type", "non_fast_forward"),
+                Map.of("type", "required_linear_history")));
+        assertEquals(List.of("PUSH", "HISTORY"), subjects(BRANCH));
+    }
+
+    @Test
+    void theOlderRuleIsReadWithoutTheRightsOfAnAdministrator() {
+        project.clone.push(BRANCH);
+        server.reviewers().protect("shop", BRANCH);
+        assertEquals(List.of(), subjects(BRANCH));
+        server.repository("shop").olderRule.putAll(Map.of("viewerCanPush", false, "requiresSignatures", true));
+        assertEquals(List.of("PUSH", "SIGNATURE"), subjects(BRANCH));
+    }
+
+    @Test
+    void aBaseThatDemandsSignaturesGivesAWarning() {
+        List.of("main", BRANCH).forEach(branch -> project.clone.push(branch));
+        server.reviewers().protect("shop", "main");
+        server.repository("shop").olderRule.put("requiresSignatures", true);
+
+        assertEquals(List.of(), subjects(BRANCH));
+        var opened = project.forge.open(new Forge.Proposal(BRANCH, "main", "Fix", "", true, List.of()));
+        assertTrue(opened.warnings().getFirst().contains("demands signed commits on main"), opened::toString);
     }
 }

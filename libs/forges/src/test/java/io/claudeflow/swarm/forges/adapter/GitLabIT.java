@@ -72,8 +72,65 @@ class GitLabIT {
     @Test
     void aRuleThatLetsTheUserPassOrThatIsHiddenIsNoObstacle() {
         server.reviewers().forbid("shop", "swarm/");
-        assertEquals(Optional.empty(), project.open(server.token("maintainer")).whyPushIsForbidden(BRANCH));
-        server.interceptor = _ -> Optional.of(Response.error(403, "Forbidden"));
-        assertEquals(Optional.empty(), project.forge.whyPushIsForbidden(BRANCH));
+        assertEquals(List.of(), project.open(server.token("maintainer")).rules(BRANCH));
+        server.interceptor = request -> Optional.of(Response.error(403, "Forbidden"))
+                .filter(_ -> request.path().matches(".*/(protected_branches|graphql)"));
+        assertEquals(List.of(), project.forge.rules(BRANCH));
+    }
+
+    @Test
+    void aRangeHasItsLinesOnEachSideOfTheDiff() {
+        var pull = ServerContract.openWithLines(project);
+        var item = server.repository("shop").item(pull.number());
+        item.addThread(10, 14, "maintainer", "On the right.");
+        item.addThread(-10, -11, "maintainer", "On the left.");
+        item.addThread(-11, 11, "maintainer", "On both sides.");
+
+        assertEquals(List.of("a\nb\nc\nline 12\nline 13\n", "line 10\nline 11\n", "line 11\n", "a\nb\n"),
+                ServerContract.excerpts(project, pull).stream().map(Reviews.Excerpt::text).toList());
+    }
+
+    @Test
+    void aRuleForAllBranchesThatLetsWritersPushProtectsOnlyWithAFurtherRule() {
+        List.of("renovate/x", "release", "stable/1").forEach(branch -> project.clone.push(branch));
+        server.ruleForAllBranches("shop", false);
+        server.reviewers().protect("shop", "release");
+        server.reviewers().forbid("shop", "stable/");
+
+        assertEquals(List.of(false, true, true),
+                Stream.of("renovate/x", "release", "stable/1").map(project.forge.reviews()::isProtected).toList());
+    }
+
+    private List<String> subjects(String branch) {
+        return project.forge.rules(branch).stream().map(rule -> (rule.subject() + " " + rule.pattern()).strip()).toList();
+    }
+
+    @Test
+    void aRangeThatAPushHasLeftBehindFollowsItsPosition() {
+        var range = Map.of("start", Map.of("type", "new", "new_line", 10), "end", Map.of("type", "new", "new_line", 14));
+        var note = Map.of("author", Map.of("id", 2), "position",
+                Map.of("new_path", "file", "head_sha", "newer", "new_line", 34, "line_range", range));
+        server.interceptor = request -> Optional.of(Response.of(200, List.of(Map.of("notes", List.of(note)))))
+                .filter(_ -> request.path().endsWith("/discussions"));
+        long number = ReviewsContract.openDraft(project).number();
+
+        assertEquals(List.of(new Reviews.Span("file", "newer", false, 30, 34, "")),
+                project.forge.reviews().unresolved(number).getFirst().spans());
+    }
+
+    @Test
+    void aDeveloperLearnsThePushRulesAndOnAnOlderServerOnlyThatForSignatures() {
+        server.repository("shop").pushRule.putAll(Map.of("reject_unsigned_commits", true, "branch_name_regex", "^f",
+                "author_email_regex", "", "commit_message_negative_regex", "^WIP", "commit_committer_check", true,
+                "commit_committer_name_check", true));
+        assertEquals(List.of("SIGNATURE", "BRANCH_NAME ^f", "MESSAGE (?m)^WIP", "AUTHOR_ADDRESS \\.invalid$",
+                "AUTHOR_ADDRESS (?i)^(\\Qswarm@example.com\\E|\\Qswarm@second.example\\E|1-.*)$",
+                "AUTHOR_NAME ^\\QThe swarm\\E$"), subjects(BRANCH));
+
+        server.interceptor = request -> Optional
+                .of(Response.of(200, Map.of("errors", List.of(Map.of("message", "Field doesn't exist")))))
+                .filter(_ -> request.field("query").contains("memberCheck"));
+        assertEquals(List.of("SIGNATURE"), subjects(BRANCH));
+        assertEquals(6, project.open(server.token("maintainer")).rules(BRANCH).size());
     }
 }

@@ -22,7 +22,8 @@ record GiteaReviewers(RealGitea gitea, String url) implements Reviewers {
             Map<Integer, String> lines) {
         var comments = new TreeMap<>(lines).entrySet()
                 .stream()
-                .map(line -> Map.of("path", "file", "new_position", line.getKey(), "body", line.getValue()))
+                .map(line -> Map.of("path", "file", line.getKey() > 0 ? "new_position" : "old_position",
+                        Math.abs(line.getKey()), "body", line.getValue()))
                 .toList();
         gitea.call(user, "POST", reviews(repository, number), Map.of("event",
                 verdict == Verdict.APPROVE ? "APPROVED" : verdict.name(), "body", text, "comments", comments));

@@ -18,4 +18,10 @@ interface HttpTestServer extends TestServer {
     default Clone cloneOf(String url, Path folder) {
         return new GitClone(folder, url, token("maintainer"));
     }
+
+    /** Dismisses the last review, or takes it back where the server knows no dismissal. */
+    void dismissLastReview(String repository, long number);
+
+    /** Adds a rule for all branches that lets writers push, but not by force. */
+    void ruleForAllBranches(String repository, boolean demandsSignatures);
 }

@@ -8,9 +8,12 @@ import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -50,7 +53,7 @@ final class MockGitHub extends MockServer {
             return Response.of(200,
                     USERS.contains(name) ? user(name) : Map.of("id", 99, "login", name, "type", "Organization"));
         }
-        if (request.field("query").contains("viewer")) {
+        if (request.field("query").contains("viewer {")) {
             return Response.of(200,
                     Map.of("data", Map.of("viewer", Map.of("databaseId", USERS.indexOf(request.user()) + 1))));
         }
@@ -68,7 +71,11 @@ final class MockGitHub extends MockServer {
     }
 
     private Map<String, ?> query(String query, JsonNode variables) {
-        var item = repository(variables.path("name").asText()).item(variables.path("number").asLong());
+        var repository = repository(variables.path("name").asText());
+        if (query.contains("refUpdateRule")) {
+            return Map.of("repository", Map.of("ref", Map.of("refUpdateRule", repository.olderRule)));
+        }
+        var item = repository.item(variables.path("number").asLong());
         if (query.contains("reviewThreads")) {
             int start = variables.path("after").asInt();
             var threads = item.threads.stream()
@@ -91,7 +98,7 @@ final class MockGitHub extends MockServer {
         long number = Long.parseLong("0" + path.replaceFirst("(?:/(?:pulls|issues|issues/comments)/(\\d+))?.*", "$1"));
         var last = URLDecoder.decode(path.replaceFirst(".*/", ""), UTF_8);
         return switch (request.method() + " "
-                + path.replaceAll("(?<=/(collaborators|branches|commits|labels)/)[^/]+|\\d+", "N")) {
+                + path.replaceAll("(?<=/(collaborators|branches|commits|labels|contents)/)[^/]+|\\d+", "N")) {
             case "GET " -> Response.of(200,
                     Map.of("full_name", "maintainer/" + name, "owner", user("maintainer"), "default_branch", "main",
                             "archived", repository.has("archived"), "has_issues", repository.has("has_issues"),
@@ -111,10 +118,13 @@ final class MockGitHub extends MockServer {
                     repository.item(number)
                             .events(STATES.keySet().toArray(String[]::new))
                             .map(event -> Map.of("id", event.id(), "user", user(event.user()), "body", event.text(),
-                                    "state", STATES.getOrDefault(event.type(), ""), "submitted_at",
+                                    "state", repository.item(number).dismissed.contains(event.id())
+                                            ? "DISMISSED"
+                                            : STATES.getOrDefault(event.type(), ""),
+                                    "submitted_at",
                                     time(event.time()))));
             case "GET /pulls/N/comments" -> page(request, repository.item(number).threads.stream()
-                    .flatMap(thread -> thread.comments().stream().map(event -> remark(thread, event)))
+                    .flatMap(thread -> thread.comments().stream().map(event -> remark(repository, thread, event)))
                     .sorted(Comparator.comparing(json -> json.path("id").asLong())));
             case "GET /pulls/N/files" -> page(request, repository.item(number)
                     .hunks()
@@ -122,14 +132,18 @@ final class MockGitHub extends MockServer {
                     .stream()
                     .map(file -> Map.of("filename", file.getKey(), "status", "modified", "changes", 2, "patch",
                             file.getValue())));
-            case "GET /rules/branches/N" -> page(request,
-                    repository.forbiddenPrefixes.stream()
-                            .filter(last::startsWith)
-                            .map(_ -> Map.of("type", "creation", "ruleset_id", 1)));
+            case "GET /rules/branches/N" -> page(request, rules(repository, last).stream());
             case "GET /rulesets/N" -> Response.of(200, Map.of("name", "Reserved", "current_user_can_bypass",
                     request.user().equals("maintainer") ? "always" : "never"));
-            case "GET /branches/N" ->
-                Response.of(200, Map.of("protected", repository.protectedBranches.contains(last)));
+            case "GET /branches/N" -> repository.hasBranch(last)
+                    ? Response.of(200, Map.of("protected",
+                            repository.protectedBranches.contains(last) || !rules(repository, last).isEmpty(),
+                            "protection", Map.of("enabled", repository.protectedBranches.contains(last))))
+                    : Response.error(404, "Branch not found");
+            case "GET /contents/N" -> repository.file(request.parameter("ref"), last)
+                    .map(bytes -> Response.of(200,
+                            Map.of("encoding", "base64", "content", Base64.getMimeEncoder().encodeToString(bytes))))
+                    .orElse(Response.error(404, "Not Found"));
             case "GET /commits/N/status" -> page(request, "statuses", newest(repository, path, false)
                     .map(status -> Map.of("context", status.name(), "state", result(status), "description",
                             "about " + status.name(), "target_url", address(status))));
@@ -147,6 +161,7 @@ final class MockGitHub extends MockServer {
             case "POST /pulls" -> create(request, repository);
             case "PATCH /pulls/N" -> {
                 repository.item(number).body = request.field("body");
+                repository.item(number).open &= !request.field("state").equals("closed");
                 yield Response.of(200, pull(repository.item(number)));
             }
             case "POST /issues" -> Response.error(422, "Invalid request. \"title\" wasn't supplied.");
@@ -160,7 +175,8 @@ final class MockGitHub extends MockServer {
                 yield Response.of(200, labels(repository.item(number)));
             }
             case "GET /issues/N/events" ->
-                page(request, repository.item(number).events("labeled", "title").map(MockGitHub::event));
+                page(request, Stream.concat(repository.item(number).events("labeled", "title").map(MockGitHub::event),
+                        dismissals(repository.item(number))));
             case "GET /issues/N/comments" ->
                 page(request, repository.item(number).events("comment").map(MockGitHub::comment));
             case "POST /issues/N/comments" -> Response.of(201,
@@ -210,10 +226,11 @@ final class MockGitHub extends MockServer {
         return "https://ci.invalid/" + status.name();
     }
 
-    private static JsonNode remark(MockRepository.Discussion thread, MockRepository.Event event) {
+    private static JsonNode remark(MockRepository repository, MockRepository.Discussion thread,
+            MockRepository.Event event) {
         var json = new HashMap<String, Object>(comment(event));
-        json.putAll(Map.of("path", "file", "original_line", thread.line(), "side", "RIGHT", "subject_type", "line",
-                "pull_request_review_id", 0));
+        json.putAll(new MockReviewComments(repository, thread).onGitHub());
+        json.put("pull_request_review_id", 0);
         if (event.id() != thread.id()) {
             json.put("in_reply_to_id", thread.id());
         }
@@ -254,6 +271,27 @@ final class MockGitHub extends MockServer {
         return Map.of("id", event.id(), "event", labeled ? "labeled" : "renamed", "actor", user(event.user()),
                 "created_at", time(event.time()),
                 labeled ? "label" : "rename", Map.of(labeled ? "name" : "to", event.text()));
+    }
+
+    private static Stream<Map<String, ?>> dismissals(MockRepository.Item item) {
+        return item.events.stream()
+                .filter(review -> item.dismissed.contains(review.id()))
+                .map(review -> Map.of("id", review.id() + 1_000, "event", "review_dismissed", "dismissed_review",
+                        Map.of("review_id", review.id(), "state",
+                                STATES.getOrDefault(review.type(), "").toLowerCase(Locale.ROOT))));
+    }
+
+    private static List<Map<String, ?>> rules(MockRepository repository, String branch) {
+        var rules = new ArrayList<Map<String, ?>>();
+        if (repository.forbiddenPrefixes.stream().anyMatch(branch::startsWith)) {
+            rules.add(Map.of("type", "creation", "ruleset_id", 1));
+        }
+        for (var general : repository.generalRules) {
+            var rule = new HashMap<String, Object>(general);
+            rule.put("ruleset_id", 2);
+            rules.add(rule);
+        }
+        return rules;
     }
 
     private static Map<String, ?> comment(MockRepository.Event event) {

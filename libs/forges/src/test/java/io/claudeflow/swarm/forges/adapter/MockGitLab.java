@@ -33,6 +33,9 @@ final class MockGitLab extends MockServer {
 
     @Override
     Response api(MockServer.Request request) {
+        if (request.path().equals("/gitlab/api/graphql")) {
+            return pushRules(request);
+        }
         if (!request.path().startsWith(API)) {
             return Response.of(404, "Not found");
         }
@@ -50,10 +53,44 @@ final class MockGitLab extends MockServer {
             case "/users/N" -> Response.of(200, Map.of("bot",
                     BOTS.contains(USERS.get(Integer.parseInt(request.path().replaceFirst(".*/", "")) - 1))));
             case "/user" -> Response.of(200, user(request.user()));
+            case "/user/emails" -> page(request, Stream.of(Map.of("email", request.user() + "@second.example")));
             case "/users" ->
                 page(request, USERS.stream().filter(request.parameter("username")::equals).map(MockGitLab::user));
             default -> Response.error(404, "404 Project Not Found");
         };
+    }
+
+    /** The query names its fields as the REST API does. */
+    private Response pushRules(MockServer.Request request) {
+        var rule = new HashMap<>(
+                repository(request.body().at("/variables/path").asText().replaceFirst(".*/", "")).pushRule);
+        rule.keySet().removeIf(field -> !request.field("query").contains(field + ":"));
+        return Response.of(200, Map.of("data", Map.of("project", Map.of("pushRules", rule))));
+    }
+
+    private static Response branch(MockRepository project, String name, String user) {
+        boolean reserved = project.protectedBranches.contains(name)
+                || project.forbiddenPrefixes.stream().anyMatch(name::startsWith);
+        boolean general = !project.generalRules.isEmpty();
+        return project.hasBranch(name)
+                ? Response.of(200, Map.of("protected", reserved || general, "developers_can_push", general, "can_push",
+                        !reserved || general || user.equals("maintainer")))
+                : Response.error(404, "404 Branch Not Found");
+    }
+
+    private static Map<String, ?> protection(String name, int level) {
+        return Map.of("name", name, "push_access_levels", List.of(Map.of("access_level", level)));
+    }
+
+    private static Stream<?> reviewers(MockRepository.Item item) {
+        var states = new TreeMap<String, String>();
+        item.events("APPROVE", "REQUEST_CHANGES").forEach(review -> {
+            var standingAndNot = review.type().equals("APPROVE")
+                    ? List.of("approved", "unapproved")
+                    : List.of("requested_changes", "unreviewed");
+            states.put(review.user(), standingAndNot.get(item.dismissed.contains(review.id()) ? 1 : 0));
+        });
+        return states.entrySet().stream().map(state -> Map.of("user", user(state.getKey()), "state", state.getValue()));
     }
 
     private Response route(MockServer.Request request, MockRepository project, String path) {
@@ -79,7 +116,7 @@ final class MockGitLab extends MockServer {
             }
             case "GET /merge_requests/N/discussions" -> page(request, project.item(number).threads.stream()
                     .map(thread -> Map.of("notes",
-                            thread.comments().stream().flatMap(event -> notes(project.item(number), event)).toList())));
+                            thread.comments().stream().flatMap(event -> notes(project, project.item(number), event)).toList())));
             case "GET /merge_requests/N/diffs" -> page(request, project.item(number)
                     .hunks()
                     .entrySet()
@@ -87,12 +124,20 @@ final class MockGitLab extends MockServer {
                     .map(file -> Map.of("old_path", file.getKey(), "new_path", file.getKey(), "new_file", false,
                             "deleted_file", false, "too_large", false, "collapsed", false, "diff",
                             file.getValue() + "\n")));
+            case "GET /merge_requests/N/reviewers" -> page(request, reviewers(project.item(number)));
             case "GET /protected_branches" -> page(request,
-                    project.forbiddenPrefixes.stream()
-                            .map(prefix -> Map.of("name", prefix + "*", "push_access_levels",
-                                    List.of(Map.of("access_level", 40)))));
-            case "GET /repository/branches/N" -> Response.of(200, Map.of("protected",
-                    project.protectedBranches.contains(URLDecoder.decode(path.replaceFirst(".*/", ""), UTF_8))));
+                    Stream.of(project.forbiddenPrefixes.stream().map(prefix -> protection(prefix + "*", 40)),
+                            project.protectedBranches.stream().map(name -> protection(name, 40)),
+                            project.generalRules.stream().limit(1).map(_ -> protection("*", 30)))
+                            .flatMap(rules -> rules));
+            case "GET /push_rule" -> request.user().equals("maintainer")
+                    ? Response.of(200, project.pushRule)
+                    : Response.error(403, "403 Forbidden");
+            case "GET /repository/branches/N" ->
+                branch(project, URLDecoder.decode(path.replaceFirst(".*/", ""), UTF_8), request.user());
+            case "GET /repository/files/file/raw" -> project.file(request.parameter("ref"), "file")
+                    .map(bytes -> Response.of(200, bytes))
+                    .orElse(Response.error(404, "404 File Not Found"));
             case "GET /repository/commits/N/statuses" -> page(request,
                     project.statuses.stream()
                             .filter(status -> path.contains(status.commit()))
@@ -105,6 +150,7 @@ final class MockGitLab extends MockServer {
             case "PUT /merge_requests/N" -> {
                 var item = project.item(number);
                 item.body = request.body().path("description").asText(item.body);
+                item.open &= !request.field("state_event").equals("close");
                 addLabels(item, request.field("add_labels"));
                 item.labels.remove(request.field("remove_labels"));
                 yield Response.of(200, mergeRequest(item));
@@ -128,7 +174,7 @@ final class MockGitLab extends MockServer {
                                 event.time().toString(),
                                 "label", Map.of("name", event.text()), "action", "add")));
             case "GET /issues/N/notes", "GET /merge_requests/N/notes" -> page(request,
-                    project.item(number).events.stream().flatMap(event -> notes(project.item(number), event)));
+                    project.item(number).events.stream().flatMap(event -> notes(project, project.item(number), event)));
             case "POST /issues/N/notes", "POST /merge_requests/N/notes" ->
                 Response.of(201, note(project.item(number).add("comment", request.user(), request.field("body"))));
             case "PUT /issues/N/notes/N", "PUT /merge_requests/N/notes/N" -> Response.of(200,
@@ -175,7 +221,8 @@ final class MockGitLab extends MockServer {
     }
 
     /** The text of a review is an ordinary note, and its verdict is a note of the server. */
-    private static Stream<Map<String, ?>> notes(MockRepository.Item item, MockRepository.Event event) {
+    private static Stream<Map<String, ?>> notes(MockRepository project, MockRepository.Item item,
+            MockRepository.Event event) {
         Stream<Map<String, ?>> text = event.text().isEmpty() ? Stream.of() : Stream.of(note(event));
         return switch (event.type()) {
             case "labeled" -> Stream.of();
@@ -186,7 +233,7 @@ final class MockGitLab extends MockServer {
             case "remark" -> item.threads.stream().filter(thread -> thread.comments().contains(event)).map(thread -> {
                 var json = note(event);
                 json.putAll(Map.of("resolved", item.resolved.contains(thread.id()), "position",
-                        Map.of("new_path", "file", "new_line", thread.line())));
+                        new MockReviewComments(project, thread).onGitLab()));
                 return json;
             });
             default -> text;
@@ -205,6 +252,7 @@ final class MockGitLab extends MockServer {
     }
 
     private static Map<String, ?> user(String name) {
-        return Map.of("id", USERS.indexOf(name) + 1, "username", name);
+        return Map.of("id", USERS.indexOf(name) + 1, "username", name, "name", "The " + name, "email",
+                name + "@example.com");
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.forges.adapter;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,6 +25,12 @@ final class MockRepository {
     final Set<String> protectedBranches = new HashSet<>();
     /** Only the user maintainer may push to the branches whose names begin like this. */
     final Set<String> forbiddenPrefixes = new HashSet<>();
+    /** The rules of GitHub's ruleset for all branches. On GitLab, any of them stands for the rule for the protected branches {@code *}. */
+    final List<Map<String, ?>> generalRules = new ArrayList<>();
+    /** GitLab's push rule, with the names of its REST API. */
+    final Map<String, Object> pushRule = new HashMap<>();
+    /** What GitHub's older rule enforces on the {@link #protectedBranches}. */
+    final Map<String, Object> olderRule = new HashMap<>(Map.of("pattern", "release"));
     /** Oldest first. */
     final List<Status> statuses = new ArrayList<>();
     private long lastId;
@@ -30,8 +38,8 @@ final class MockRepository {
     /** What CI has reported for a commit. */
     record Status(String commit, String name, boolean passed) {}
 
-    /** The comments on a line of the file named file. */
-    record Discussion(int line, List<Event> comments) {
+    /** The comments on lines of the file named file, in the diff between these commits. A negative line is on its left side. */
+    record Discussion(int first, int line, String base, String commit, List<Event> comments) {
         long id() {
             return comments.getFirst().id();
         }
@@ -47,6 +55,8 @@ final class MockRepository {
         final List<Event> events = new ArrayList<>();
         final List<Discussion> threads = new ArrayList<>();
         final Set<Long> resolved = new HashSet<>();
+        /** The ids of reviews. */
+        final Set<Long> dismissed = new HashSet<>();
         final Instant created = Instant.now();
         String author = "swarm";
         String title = "";
@@ -64,6 +74,12 @@ final class MockRepository {
             updated = Instant.now();
             events.add(new Event(++lastId, type, user, text, updated));
             return events.getLast();
+        }
+
+        void addThread(int first, int last, String user, String text) {
+            threads.add(new Discussion(first, last, Programs.text(folder, "git", "merge-base", base, branch),
+                    Programs.text(folder, "git", "rev-parse", branch),
+                    new ArrayList<>(List.of(add("remark", user, text)))));
         }
 
         Discussion thread(String firstText) {
@@ -102,6 +118,16 @@ final class MockRepository {
 
     boolean has(String setting) {
         return settings.getOrDefault(setting, false);
+    }
+
+    boolean hasBranch(String branch) {
+        return Files.isDirectory(folder) && !Programs.text(folder, "git", "branch", "--list", branch).isEmpty();
+    }
+
+    Optional<byte[]> file(String commit, String path) {
+        return Optional.of(path)
+                .filter(_ -> !Programs.text(folder, "git", "ls-tree", commit, path).isEmpty())
+                .map(_ -> Programs.run(folder, new byte[0], Map.of(), List.of("git", "show", commit + ":" + path)));
     }
 
     Item add(String title, String body) {

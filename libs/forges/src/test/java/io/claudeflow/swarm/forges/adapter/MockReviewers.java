@@ -2,8 +2,6 @@ package io.claudeflow.swarm.forges.adapter;
 
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.forges.contract.Reviewers;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -16,8 +14,7 @@ record MockReviewers(MockServer server) implements Reviewers {
         change(repository, stored -> {
             var item = stored.item(number);
             item.add(verdict.name(), user, text);
-            new TreeMap<>(lines).forEach((line, comment) -> item.threads.add(
-                    new MockRepository.Discussion(line, new ArrayList<>(List.of(item.add("remark", user, comment))))));
+            new TreeMap<>(lines).forEach((line, comment) -> item.addThread(line, line, user, comment));
         });
     }
 

@@ -305,6 +305,23 @@ abstract class MockServer implements HttpTestServer {
     }
 
     @Override
+    public synchronized void dismissLastReview(String repository, long number) {
+        var item = repository(repository).item(number);
+        item.dismissed.add(item.events("APPROVE", "REQUEST_CHANGES").toList().getLast().id());
+    }
+
+    @Override
+    public synchronized void ruleForAllBranches(String name, boolean demandsSignatures) {
+        var repository = repository(name);
+        Programs.text(repository.folder, "git", "config", "receive.denyNonFastForwards", "true");
+        repository.generalRules.add(Map.of("type", "non_fast_forward"));
+        if (demandsSignatures) {
+            repository.generalRules.add(Map.of("type", "required_signatures"));
+            repository.pushRule.put("reject_unsigned_commits", true);
+        }
+    }
+
+    @Override
     public Reviewers reviewers() {
         return new MockReviewers(this);
     }

@@ -156,6 +156,22 @@ final class RealGitea implements HttpTestServer {
     }
 
     @Override
+    public void dismissLastReview(String repository, long number) {
+        var reviews = path(repository) + "/pulls/" + number + "/reviews";
+        var last = call("maintainer", "GET", reviews, Map.of()).valueStream()
+                .mapToLong(review -> review.path("id").asLong())
+                .max()
+                .orElseThrow();
+        call("maintainer", "POST", reviews + "/" + last + "/dismissals", Map.of("message", "Stale."));
+    }
+
+    @Override
+    public void ruleForAllBranches(String repository, boolean demandsSignatures) {
+        call("maintainer", "POST", path(repository) + "/branch_protections",
+                Map.of("rule_name", "**", "enable_push", true, "require_signed_commits", demandsSignatures));
+    }
+
+    @Override
     public Reviewers reviewers() {
         return new GiteaReviewers(this, url);
     }

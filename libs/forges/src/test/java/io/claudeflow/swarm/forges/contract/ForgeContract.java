@@ -78,12 +78,13 @@ public abstract class ForgeContract implements BranchesContract, ReviewsContract
         assertFalse(server().isDraft("pulls", second));
         assertEquals('"' + title + " /close\"", server().pullRequestTitle("pulls", second));
         forge.describe(second, "Evidence");
-        server().closePullRequest("pulls", second);
+        assertEquals("Evidence", forge.newestPullRequest(BRANCH).orElseThrow().description());
+        forge.close(second, "Obsolete");
         project.clone.delete(BRANCH);
 
         var newest = forge.newestPullRequest(BRANCH).orElseThrow();
         assertEquals(new Forge.PullRequest(second, newest.url(), Forge.PullRequest.State.CLOSED, "main", tip,
-                "Evidence"), newest);
+                "Obsolete"), newest);
         assertEquals(0, forge.countOpenPullRequests("swarm/"));
     }
 
@@ -187,16 +188,18 @@ public abstract class ForgeContract implements BranchesContract, ReviewsContract
 
         server().reviewers().forbid("rules", "swarm/");
 
-        var reason = project.forge.whyPushIsForbidden(BRANCH).orElseThrow();
+        var reason = project.forge.rules(BRANCH).getFirst().description();
         assertTrue(reason.contains(BRANCH), reason);
-        assertEquals(Optional.empty(), project.forge.whyPushIsForbidden("other/swarm/fix"));
+        assertEquals(List.of(), project.forge.rules("other/swarm/fix"));
         assertFalse(project.forge.branches().exists(BRANCH));
     }
 
     @Test
     void aMissingRightIsFoundWithoutAChange(@TempDir Path folder) {
         var project = new Project(server(), "rights", folder);
+        assertRefused("is empty", () -> project.forge.checkAccess(false));
         project.clone.push("main", plain("file", "1"));
+        project.awaitFirstPush();
         project.forge.checkAccess(true);
 
         assertRefused("needs the ", () -> project.open(server().readOnlyToken()).checkAccess(false));

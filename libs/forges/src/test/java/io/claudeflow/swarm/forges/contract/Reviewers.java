@@ -12,7 +12,7 @@ public interface Reviewers {
         COMMENT
     }
 
-    /** Submits a review with comments on lines of the file named file. */
+    /** Submits a review with comments on lines of the file named file. A negative line is on the left side of the diff. */
     void review(String repository, long number, String user, Verdict verdict, String text, Map<Integer, String> lines);
 
     /** Answers in the thread that begins with that text. */

@@ -127,7 +127,7 @@ public interface ReviewsContract {
         return reviews.unresolved(number)
                 .stream()
                 .filter(remark -> !remark.path().isEmpty())
-                .map(remark -> remark.user() + " " + remark.path() + ":" + remark.line() + " " + remark.text())
+                .map(remark -> remark.user() + " " + remark.path() + ":" + remark.spans().getFirst().first() + " " + remark.text())
                 .toList();
     }
 

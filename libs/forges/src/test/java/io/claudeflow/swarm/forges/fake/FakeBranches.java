@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -44,10 +46,39 @@ record FakeBranches(FakeForge forge, FakeRepository repository) implements Branc
         return forge.call("find", () -> findPushed(commit, tip));
     }
 
+    @Override
+    public boolean contains(String tip, String commit) {
+        return forge.call("contains", () -> history(tip).anyMatch(commit::equals));
+    }
+
+    /** Coarser than git: a file that both have changed in different ways is a conflict. */
+    @Override
+    public Merge tryMerge(String tip, String baseTip) {
+        return forge.call("tryMerge", () -> {
+            var old = stored(history(tip).filter(id -> history(baseTip).anyMatch(id::equals)).findFirst().orElseThrow())
+                    .files();
+            var own = stored(tip).files();
+            var base = stored(baseTip).files();
+            var lacking = Stream.concat(old.keySet().stream(), own.keySet().stream())
+                    .filter(path -> !Objects.equals(own.get(path), old.get(path))
+                            && !Objects.equals(own.get(path), base.get(path)))
+                    .toList();
+            if (lacking.isEmpty()) {
+                return Merge.CHANGES_NOTHING;
+            }
+            return lacking.stream().allMatch(path -> Objects.equals(old.get(path), base.get(path)))
+                    ? Merge.CHANGES_FILES
+                    : Merge.CONFLICTS;
+        });
+    }
+
+    private Stream<String> history(String tip) {
+        return Stream.iterate(tip, id -> !id.isEmpty(), id -> stored(id).parent());
+    }
+
     private Optional<String> findPushed(Commit commit, String tip) {
         var files = files(commit);
-        return Stream.iterate(tip, id -> !id.isEmpty(), id -> stored(id).parent())
-                .map(this::stored)
+        return history(tip).map(this::stored)
                 .filter(found -> found.parent().equals(commit.base()) && found.files().equals(files)
                         && found.time().equals(commit.time().toString()))
                 .map(FakeRepository.Commit::id)
@@ -80,7 +111,8 @@ record FakeBranches(FakeForge forge, FakeRepository repository) implements Branc
     /** A commit on the tip counts as a person's, as it does with real git. */
     private Pushed move(Commit commit, String parent, Map<String, Clone.File> files) {
         return new Pushed.Done(repository.move(commit.branch(), new FakeRepository.Commit(parent, files,
-                commit.message().strip(), commit.time().toString(), commit.placement() != Placement.ON_TIP)));
+                commit.message().strip(), commit.time().toString(), commit.placement() != Placement.ON_TIP)), List.of(),
+                List.copyOf(repository.hooks));
     }
 
     private FakeRepository.Commit stored(String id) {

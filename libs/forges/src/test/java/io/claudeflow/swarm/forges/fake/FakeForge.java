@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.forges.fake;
 
+import io.claudeflow.swarm.forges.BranchRule;
 import io.claudeflow.swarm.forges.Branches;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
@@ -24,6 +25,7 @@ record FakeForge(FakeServer server, FakeRepository repository, String user, bool
             require(repository.has("has_pull_requests"), "pull requests are turned off");
             require(!issues || repository.has("has_issues"), "issues are turned off");
             requireRightToPush();
+            require(repository.hasHistory || !repository.branches.isEmpty(), "the repository is empty");
         });
     }
 
@@ -97,12 +99,20 @@ record FakeForge(FakeServer server, FakeRepository repository, String user, bool
     }
 
     @Override
-    public Optional<String> whyPushIsForbidden(String branch) {
-        return call("whyPushIsForbidden",
-                () -> repository.forbiddenPrefixes.stream()
-                        .filter(branch::startsWith)
-                        .findFirst()
-                        .map(prefix -> "the rule '" + prefix + "*' forbids pushing to " + branch));
+    public void close(long pullRequest, String description) {
+        run("close", () -> {
+            repository.pullRequest(pullRequest).edit(description);
+            repository.pullRequest(pullRequest).state = PullRequest.State.CLOSED;
+        });
+    }
+
+    @Override
+    public List<BranchRule> rules(String branch) {
+        return call("rules", () -> Stream.concat(repository.rules.stream(), repository.forbiddenPrefixes.stream()
+                .filter(branch::startsWith)
+                .map(prefix -> new BranchRule(BranchRule.Subject.PUSH,
+                        "the rule '" + prefix + "*' forbids pushing to " + branch)))
+                .toList());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.forges.fake;
 
+import io.claudeflow.swarm.forges.BranchRule;
+import io.claudeflow.swarm.forges.Branches;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.JobLog;
 import io.claudeflow.swarm.forges.Reviews;
@@ -29,8 +31,14 @@ public final class FakeRepository {
     /** The users that the server marks as programs. */
     public final Set<String> bots = new HashSet<>();
     public final Set<String> protectedBranches = new HashSet<>();
-    /** A rule forbids the branches whose names begin like this. Only {@link Forge#whyPushIsForbidden} looks at it. */
+    /** A rule forbids the branches whose names begin like this. Only {@link Forge#rules} looks at it. */
     public final Set<String> forbiddenPrefixes = new HashSet<>();
+    /** Further rules, which hold for all branches. */
+    public final List<BranchRule> rules = new ArrayList<>();
+    /** What each push finds in its base. */
+    public final List<Branches.Hooks> hooks = new ArrayList<>();
+    /** What has become of the lines of comments. Other lines are unchanged. */
+    public final Map<Reviews.Span, Reviews.Excerpt> excerpts = new HashMap<>();
     /** What the token may not read of statuses and checks. */
     public final List<String> checkWarnings = new ArrayList<>();
     /** The logs of jobs by their ids. */
@@ -47,6 +55,8 @@ public final class FakeRepository {
 
     final Map<String, Boolean> settings = new HashMap<>(
             Map.of("archived", false, "has_pull_requests", true, "has_issues", true));
+    /** Whether it counts as not empty even without a branch, which spares most tests a first commit. */
+    boolean hasHistory = true;
     final Map<String, Commit> commits = new HashMap<>();
     final Map<String, Commit> branches = new HashMap<>();
     private long lastId;
@@ -170,7 +180,8 @@ public final class FakeRepository {
         }
 
         public PullRequest remark(String user, String path, int line, String text) {
-            remarks.add(new Reviews.Remark(user, bots.contains(user), path, line, text));
+            remarks.add(new Reviews.Remark(user, bots.contains(user), path,
+                    line == 0 ? List.of() : List.of(new Reviews.Span(path, "", false, line, line, "")), text));
             return this;
         }
 

@@ -21,14 +21,14 @@ record FakeReviewers(FakeServer server) implements Reviewers {
     public void reply(String repository, long number, String user, String firstText, String text) {
         var remarks = server.repository(repository).pullRequest(number).remarks;
         var first = find(remarks, firstText);
-        remarks.add(remarks.indexOf(first) + 1, new Reviews.Remark(user, false, first.path(), first.line(), text));
+        remarks.add(remarks.indexOf(first) + 1, new Reviews.Remark(user, false, first.path(), first.spans(), text));
     }
 
     @Override
     public void resolve(String repository, long number, String firstText) {
         var remarks = server.repository(repository).pullRequest(number).remarks;
         var first = find(remarks, firstText);
-        remarks.removeIf(remark -> remark.path().equals(first.path()) && remark.line() == first.line());
+        remarks.removeIf(remark -> remark.path().equals(first.path()) && remark.spans().equals(first.spans()));
     }
 
     private static Reviews.Remark find(List<Reviews.Remark> remarks, String text) {

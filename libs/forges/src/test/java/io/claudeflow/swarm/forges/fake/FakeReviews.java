@@ -10,12 +10,14 @@ import io.claudeflow.swarm.forges.contract.Clone;
 import io.claudeflow.swarm.forges.fake.FakeRepository.Review;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The pull requests of a {@link FakeRepository}, as the owner of one token sees them. */
@@ -135,10 +137,18 @@ record FakeReviews(FakeForge forge, FakeRepository repository) implements Review
             var texts = pull.reviews.stream()
                     .filter(review -> !review.text().isBlank() && review.verdict() != Review.Verdict.APPROVE
                             && laterVerdicts(pull, review).noneMatch(Review.Verdict.APPROVE::equals))
-                    .map(review -> new Remark(review.user(), repository.bots.contains(review.user()), "", 0,
+                    .map(review -> new Remark(review.user(), repository.bots.contains(review.user()), "", List.of(),
                             review.text()));
             return Stream.concat(texts, pull.remarks.stream()).toList();
         });
+    }
+
+    @Override
+    public Map<Span, Excerpt> excerpts(Pull pull, Collection<Span> spans) {
+        return spans.stream()
+                .distinct()
+                .collect(Collectors.toMap(span -> span, span -> repository.excerpts.getOrDefault(span,
+                        new Excerpt(span.text(), Excerpt.Fate.UNCHANGED, span.first()))));
     }
 
     @Override

@@ -102,7 +102,9 @@ public final class FakeServer implements TestServer, Forge.Factory {
 
     @Override
     public String create(String repository) {
-        return add(repository).url;
+        var created = add(repository);
+        created.hasHistory = false;
+        return created.url;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
+import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.operator.mesh.feedback.FollowUpFeedback;
@@ -75,7 +76,12 @@ public final class Deliveries implements AutoCloseable {
         record Delivered(String url, long number, String base, String commit, List<String> warnings,
                 boolean conflicts) implements Outcome {}
 
-        record NoChanges() implements Outcome {}
+        /** @param consequence what that has meant for an earlier pull request, as a clause; empty: there is none */
+        record NoChanges(String consequence, List<String> warnings) implements Outcome {
+            public NoChanges() {
+                this("", List.of());
+            }
+        }
 
         record Stopped(String reason, String message) implements Outcome {}
     }
@@ -105,6 +111,19 @@ public final class Deliveries implements AutoCloseable {
     public static String defaultBranch(String name, String ledgerUid) {
         return BRANCH_PREFIX + name.substring(0, Math.min(MAX_NAME_CHARS, name.length())).replace('.', '-') + "-"
                 + Sha256.hex(ledgerUid).substring(0, HASH_DIGITS);
+    }
+
+    /** Whether the swarm has opened that pull request on a branch of its own. */
+    public static boolean isOwn(Reviews.Pull pull) {
+        return pull.own() && !pull.fromFork() && pull.branch().startsWith(BRANCH_PREFIX);
+    }
+
+    /**
+     * Whether a protection keeps the swarm from the branch of a pull request, even if the token may push there. On the swarm's own branch, only what the
+     * server's rules forbid counts. Blocks.
+     */
+    public static boolean isProtected(Reviews reviews, Reviews.Pull pull) {
+        return !isOwn(pull) && reviews.isProtected(pull.branch());
     }
 
     /** Begins the check of the task's present spec, unless that has begun. */

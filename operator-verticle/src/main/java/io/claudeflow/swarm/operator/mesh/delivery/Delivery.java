@@ -16,6 +16,7 @@ import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,7 +55,11 @@ final class Delivery {
         forge.checkAccess(false);
         var number = pullRequestSpec.number();
         if (number != null) {
-            return new FurtherCommit(task, forge, number, branch).check(git.ref());
+            var outcome = new FurtherCommit(task, forge, number, branch).check(git.ref());
+            if (outcome instanceof Deliveries.Outcome.Ready) {
+                checkRules();
+            }
+            return outcome;
         }
         var earlier = forge.newestPullRequest(branch).orElse(null);
         var obstacle = obstacle(earlier);
@@ -64,15 +69,31 @@ final class Delivery {
         if (earlier == null || earlier.state() != Forge.PullRequest.State.OPEN) {
             checkBase();
         }
-        var rule = forge.whyPushIsForbidden(branch);
-        if (rule.isPresent()) {
-            throw ForgeException.refused(rule.get() + "; let the token's user push to the branches below "
-                    + Deliveries.BRANCH_PREFIX + " in the settings of the repository");
-        }
+        checkRules();
         return (earlier == null || earlier.state() != Forge.PullRequest.State.MERGED)
                 && forge.branches().isChangedByPerson(branch)
                         ? changedByPerson(earlier)
                         : new Deliveries.Outcome.Ready();
+    }
+
+    /** The model's summary becomes a part of the message, and may repeat what the prompt or a parameter says. */
+    private void checkRules() {
+        var spec = task.getSpec();
+        var messages = new ArrayList<>(List.of(title()));
+        if (spec.executor() == SwarmTaskSpec.Executor.LLM) {
+            Stream.concat(Stream.ofNullable(spec.task()), spec.parameters().values().stream())
+                    .forEach(text -> messages.add(title() + "\n\n" + Markdown.ofCommit(text)));
+        }
+        new PlannedCommit(branch, Objects.requireNonNullElse(pullRequestSpec.author(), Branches.DEFAULT_AUTHOR),
+                messages, this::needsNewerBase).check(forge.rules(branch));
+    }
+
+    private boolean needsNewerBase() {
+        var branches = forge.branches();
+        var tip = replaces() ? branches.tip(branch) : Optional.<String>empty();
+        return tip.isPresent() && branches.tip(base())
+                .filter(base -> !branches.contains(tip.get(), base) && !branches.contains(base, tip.get()))
+                .isPresent();
     }
 
     /** Gives a follow-up the feedback on its pull request. Returns whether that has changed its spec. */
@@ -84,7 +105,7 @@ final class Delivery {
         var stored = new StoredChanges(parts.memory(), task);
         var changes = stored.download(folder);
         if (changes.isEmpty()) {
-            return new Deliveries.Outcome.NoChanges();
+            return noChanges();
         }
         var ciFile = Boolean.TRUE.equals(pullRequestSpec.allowCiChanges())
                 ? Optional.<String>empty()
@@ -98,7 +119,31 @@ final class Delivery {
                 ? deliverOnOwnBranch(stored.baseCommit(), changes)
                 : new FurtherCommit(task, forge, number, branch).deliver(
                         commit(stored.baseCommit(), changes, Branches.Placement.ON_TIP, ""),
-                        () -> Description.of(task, evidence()));
+                        warnings -> Description.of(warned(warnings), evidence()));
+    }
+
+    /** The run of a schedule stands for the patch of the run before it, which may be obsolete now. */
+    private Deliveries.Outcome noChanges() {
+        var earlier = isRecurring() && replaces() ? forge.newestPullRequest(branch).orElse(null) : null;
+        if (earlier == null || earlier.state() != Forge.PullRequest.State.OPEN) {
+            return new Deliveries.Outcome.NoChanges();
+        }
+        var pullRequest = new ObsoletePullRequest(task, forge, earlier, branch);
+        try {
+            return earlier.base().equals(base())
+                    ? pullRequest.settle()
+                    : pullRequest.staysOpen("its base is not the branch that this run has worked on");
+        } catch (ForgeException e) {
+            if (e.retryAfter().isPresent()) {
+                throw e;
+            }
+            return pullRequest.staysOpen(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Whether the task's commit takes the place of the earlier ones on its branch. */
+    private boolean replaces() {
+        return pullRequestSpec.number() == null && task.getSpec().continues() == null;
     }
 
     private Deliveries.Outcome deliverOnOwnBranch(String baseCommit, List<Path> changes) {
@@ -112,27 +157,40 @@ final class Delivery {
         if (obstacle != null) {
             return obstacle;
         }
-        var description = Description.of(task, evidence());
-        var placement = task.getSpec().continues() == null ? Branches.Placement.REPLACE : Branches.Placement.APPEND;
+        var evidence = evidence();
+        var placement = replaces() ? Branches.Placement.REPLACE : Branches.Placement.APPEND;
         var replaceable = earlier != null && earlier.state() == Forge.PullRequest.State.MERGED
                 ? earlier.branchTip()
                 : "";
         return switch (forge.branches().push(commit(baseCommit, changes, placement, replaceable))) {
-            case Branches.Pushed.Unchanged _ -> new Deliveries.Outcome.NoChanges();
+            case Branches.Pushed.Unchanged _ -> noChanges();
             // The operator may have crashed after it opened the pull request but before it wrote the URL to the status, and a person may have committed
             // to the branch since.
             case Branches.Pushed.ChangedByPerson _ when earlier != null
                     && Description.isOf(task, earlier.description()) ->
                 delivered(earlier, earlier.branchTip(), List.of(), false);
             case Branches.Pushed.ChangedByPerson _ -> changedByPerson(earlier);
-            case Branches.Pushed.Done(var commit, var ofFiles) -> {
-                var published = publish(open ? earlier : null, description);
+            case Branches.Pushed.Done(var commit, var ofFiles, var hooks) -> {
+                var ofCommit = Stream.concat(ofFiles.stream(), SkippedHooks.warnings(hooks, task).stream()).toList();
+                var published = publish(open ? earlier : null, Description.of(warned(ofCommit), evidence));
                 var conflicts = conflicts(published.pullRequest(), baseCommit);
                 yield delivered(published.pullRequest(), commit,
-                        Stream.of(ofFiles, published.warnings(), conflicts.warnings()).flatMap(List::stream).toList(),
+                        Stream.of(ofCommit, published.warnings(), conflicts.warnings()).flatMap(List::stream).toList(),
                         conflicts.found());
             }
         };
+    }
+
+    /** A copy of the task with the warnings about its commit, which its status gets only after the delivery. */
+    private SwarmTask warned(List<String> warnings) {
+        var copy = new SwarmTask();
+        copy.setMetadata(task.getMetadata());
+        copy.setSpec(task.getSpec());
+        copy.setStatus(task.getStatus()
+                .toBuilder()
+                .warnings(Stream.concat(task.getStatus().warnings().stream(), warnings.stream()).distinct().toList())
+                .build());
+        return copy;
     }
 
     private Branches.Commit commit(String baseCommit, List<Path> changes, Branches.Placement placement,
@@ -145,11 +203,11 @@ final class Delivery {
     /** If this task's description is there already, the pull request is opened again, which only sets the labels that a crash has left out. */
     private Forge.Opened publish(Forge.@Nullable PullRequest open, String description) {
         if (open != null && !Description.isOf(task, open.description())) {
-            forge.describe(open.number(), Description.merged(task, open.description(), description));
+            forge.describe(open.number(), 
+                    Description.merged(task, ObsoletePullRequest.ofOpen(open.description()), description));
             return new Forge.Opened(open, List.of());
         }
-        var base = namedBase();
-        return forge.open(new Forge.Proposal(branch, base == null ? forge.defaultBranch() : base, title(), description,
+        return forge.open(new Forge.Proposal(branch, base(), title(), description,
                 !Boolean.FALSE.equals(pullRequestSpec.draft()), pullRequestSpec.labels()));
     }
 
@@ -173,6 +231,9 @@ final class Delivery {
                     ? null
                     : new Deliveries.Outcome.Stopped(ConditionCatalog.PULL_REQUEST_CLOSED,
                             earlier.url() + " has been merged already; submit a new task for further changes");
+        }
+        if (isRecurring() && ObsoletePullRequest.wasClosedBySwarm(earlier)) {
+            return null;
         }
         // A person's commit stops a schedule, and the advice is to delete the branch. That closes the pull request, but does not reject its patch.
         return isRecurring() && !earlier.branchTip().isEmpty() && !forge.branches().isReplaceable(earlier.branchTip())
@@ -205,6 +266,10 @@ final class Delivery {
                 ? null
                 : git.ref().replaceFirst("^refs/heads/", "");
         return pullRequestSpec.base() == null ? ref : pullRequestSpec.base();
+    }
+
+    private String base() {
+        return Objects.requireNonNullElseGet(namedBase(), forge::defaultBranch);
     }
 
     private void checkBase() {

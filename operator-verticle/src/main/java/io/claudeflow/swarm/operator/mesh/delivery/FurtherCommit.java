@@ -10,7 +10,9 @@ import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +37,8 @@ record FurtherCommit(SwarmTask task, Forge forge, long number, String branch) {
         return !tip.isEmpty() && (followsBranch || tip.equals(input)) ? new Outcome.Ready() : moved(tip);
     }
 
-    /** @param description gives the swarm's part of the description for this task */
-    Outcome deliver(Branches.Commit commit, Supplier<String> description) {
+    /** @param description gives the swarm's part of the description for this task, with these warnings */
+    Outcome deliver(Branches.Commit commit, Function<List<String>, String> description) {
         var pull = pull();
         var obstacle = obstacle(pull);
         if (obstacle != null) {
@@ -51,9 +53,10 @@ record FurtherCommit(SwarmTask task, Forge forge, long number, String branch) {
         return switch (forge.branches().push(commit)) {
             case Branches.Pushed.Unchanged _ -> new Outcome.NoChanges();
             case Branches.Pushed.ChangedByPerson(var tip) -> moved(tip);
-            case Branches.Pushed.Done(var id, var ofFiles) -> {
-                var warnings = new ArrayList<>(ofFiles);
-                warnings.addAll(describe(description));
+            case Branches.Pushed.Done(var id, var ofFiles, var hooks) -> {
+                var ofCommit = Stream.concat(ofFiles.stream(), SkippedHooks.warnings(hooks, task).stream()).toList();
+                var warnings = new ArrayList<>(ofCommit);
+                warnings.addAll(describe(() -> description.apply(ofCommit)));
                 var conflicts = Conflicts.find(task, forge, number, pull.base());
                 warnings.addAll(conflicts.warnings());
                 yield delivered(pull, id, warnings, conflicts.found());
@@ -104,7 +107,7 @@ record FurtherCommit(SwarmTask task, Forge forge, long number, String branch) {
             return refused(
                     pull.url() + " comes from the default branch " + branch + ", to which the swarm never pushes");
         }
-        return forge.reviews().isProtected(branch)
+        return Deliveries.isProtected(forge.reviews(), pull)
                 ? refused(pull.url() + " comes from the protected branch " + branch
                         + ", and the swarm adds no commit to a protected branch")
                 : null;

@@ -7,7 +7,6 @@ import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -36,6 +35,7 @@ public final class Feedback {
     private static final int MAX_DESCRIPTION_BYTES = 12 << 10;
     private static final int MAX_COMMENTS_BYTES = 48 << 10;
     private static final int MAX_COMMENT_BYTES = 16 << 10;
+    private static final int MAX_QUOTE_BYTES = 8 << 10;
     private static final int MAX_CHECKS_BYTES = 4 << 10;
     private static final int MAX_DIFF_BYTES = 32 << 10;
     private static final String CUT = "\n[The rest is left out, because it is too long.]";
@@ -51,7 +51,7 @@ public final class Feedback {
     private final Maintainers maintainers;
     private final Reviews.Pull pull;
     private final Set<FeedbackWarning> warnings = EnumSet.noneOf(FeedbackWarning.class);
-    private final List<String> comments;
+    private final List<RemarkText> comments;
     private final String failedChecks;
     private final FailedLogs logs;
 
@@ -70,14 +70,13 @@ public final class Feedback {
         this.pull = pull;
         var general = reviews.comments(pull.number()).stream().filter(comment -> !comment.bot()).toList();
         var remarks = reviews.unresolved(pull.number()).stream().filter(remark -> !remark.bot()).toList();
+        var counting = remarks.stream().filter(remark -> maintainers.include(remark.user())).toList();
+        var excerpts = reviews.excerpts(pull, counting.stream().flatMap(remark -> remark.spans().stream()).toList());
         comments = Stream.concat(
                 general.stream()
                         .filter(maintainers::wrote)
-                        .map(comment -> "A comment by " + comment.user() + ":\n" + comment.text()),
-                remarks.stream()
-                        .filter(remark -> maintainers.include(remark.user()))
-                        .map(remark -> heading(remark) + ":\n" + remark.text()))
-                .toList();
+                        .map(comment -> new RemarkText("A comment by " + comment.user() + ":\n" + comment.text(), "")),
+                RemarkText.of(counting, excerpts).stream()).toList();
         var authors = Stream.concat(general.stream().filter(comment -> !comment.own()).map(Forge.Comment::user),
                 remarks.stream().map(Reviews.Remark::user));
         if (!authors.allMatch(maintainers::include) && maintainers.warning().isPresent()) {
@@ -96,13 +95,6 @@ public final class Feedback {
                         .map(part -> part.replaceAll("\\R", " "))
                         .collect(Collectors.joining(" | ", "- ", "")))
                 .collect(Collectors.joining("\n"));
-    }
-
-    private static String heading(Reviews.Remark remark) {
-        return remark.path().isEmpty()
-                ? "A review by " + remark.user()
-                : "A comment by " + remark.user() + " on " + remark.path()
-                        + (remark.line() > 0 ? ", line " + remark.line() : "");
     }
 
     /** Like {@link #data}, but without parameters if no maintainer has written anything, and no check has failed. */
@@ -157,21 +149,34 @@ public final class Feedback {
                 FeedbackWarning.DESCRIPTION_CUT);
     }
 
-    /** Leaves out the first ones, because comments on files and newer comments come last. */
+    /** Leaves out the first ones, because comments on files and newer comments come last. The lines that they are about get the room that is left. */
     private String fittingComments() {
-        var kept = new ArrayDeque<String>();
+        var kept = new ArrayList<String>();
         int room = MAX_COMMENTS_BYTES;
         for (var comment : comments.reversed()) {
-            var text = cut(comment.strip(), MAX_COMMENT_BYTES, FeedbackWarning.COMMENTS_CUT);
-            room -= (text + "\n\n").getBytes(StandardCharsets.UTF_8).length;
-            if (room < 0) {
-                warnings.add(FeedbackWarning.COMMENTS_CUT);
-                kept.addFirst("[Comments that are left out for lack of room: " + (comments.size() - kept.size()) + "]");
+            var text = cut(comment.text().strip(), MAX_COMMENT_BYTES, FeedbackWarning.COMMENTS_CUT);
+            int bytes = (text + "\n\n").getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > room) {
                 break;
             }
-            kept.addFirst(text);
+            room -= bytes;
+            kept.add(text);
         }
-        return kept.isEmpty() ? "There are none." : String.join("\n\n", kept);
+        for (int at = 0; at < kept.size(); at++) {
+            var quote = cut(comments.reversed().get(at).quote(), MAX_QUOTE_BYTES, FeedbackWarning.COMMENTS_CUT);
+            int bytes = quote.isEmpty() ? 0 : (quote + "\n").getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > room) {
+                warnings.add(FeedbackWarning.COMMENTS_CUT);
+            } else if (bytes > 0) {
+                room -= bytes;
+                kept.set(at, kept.get(at) + "\n" + quote);
+            }
+        }
+        if (kept.size() < comments.size()) {
+            warnings.add(FeedbackWarning.COMMENTS_CUT);
+            kept.add("[Comments that are left out for lack of room: " + (comments.size() - kept.size()) + "]");
+        }
+        return kept.isEmpty() ? "There are none." : String.join("\n\n", kept.reversed());
     }
 
     /** Keeps the whole characters that fit into that many bytes. */

@@ -153,10 +153,13 @@ record TaskDelivery(SwarmTaskParts parts, StatusWriter<SwarmTask, SwarmTaskStatu
                 end(task, FinalStatus.ended(task, done.build(), Phase.COMPLETED, "", "the pull request is " + url, now),
                         "PullRequestDelivered", context);
             }
-            case Outcome.NoChanges _ -> end(
-                    task, FinalStatus.ended(task, done.pullRequest(with(begun, State.NO_CHANGES)).build(),
-                            Phase.COMPLETED, "", noChanges(task), now),
-                    "NoChanges", context);
+            case Outcome.NoChanges(var consequence, var warnings) -> {
+                done.pullRequest(with(begun, State.NO_CHANGES))
+                        .warnings(Stream.concat(before.warnings().stream(), warnings.stream()).toList());
+                end(task, FinalStatus.ended(task, done.build(), Phase.COMPLETED, "",
+                        consequence.isEmpty() ? noChanges(task) : "it has changed no file, and " + consequence, now),
+                        "NoChanges", context);
+            }
             case Outcome.Stopped(var reason, var problem) -> end(task,
                     FinalStatus.ended(task, done.pullRequest(with(begun, State.FAILED)).build(), Phase.FAILED, reason,
                             "the work is done, but its pull request was not delivered: " + problem, now),

@@ -70,14 +70,10 @@ final class ReviewPoll {
                     .map(ReviewRun::number)
                     .collect(Collectors.toSet());
             repository.forEach(open.stream()
-                    .filter(pull -> pull.hasLabel(repository.label) || isOfTheSwarm(pull)
+                    .filter(pull -> pull.hasLabel(repository.label) || Deliveries.isOwn(pull)
                             || watched.contains(pull.number()))
                     .toList(), pull -> look(pull, since));
         }
-    }
-
-    private static boolean isOfTheSwarm(Pull pull) {
-        return pull.own() && !pull.fromFork() && pull.branch().startsWith(Deliveries.BRANCH_PREFIX);
     }
 
     private void report(SwarmTask run) {
@@ -144,7 +140,7 @@ final class ReviewPoll {
         for (var event : recent) {
             boolean isNew = !handled.contains(id(event));
             if (event.kind() == Event.Kind.CHANGES_REQUESTED) {
-                if (isNew && isOfTheSwarm(pull) && repository.maintainers.include(event.user())) {
+                if (isNew && Deliveries.isOwn(pull) && repository.maintainers.include(event.user())) {
                     requests.add(event);
                 }
             } else if (pull.hasLabel(repository.label)) {
@@ -215,7 +211,7 @@ final class ReviewPoll {
             return "the branch is neither below `" + Deliveries.BRANCH_PREFIX
                     + "` nor allowed by `spec.repositories.branches` of the swarm's task";
         }
-        return reviews.isProtected(branch)
+        return Deliveries.isProtected(reviews, pull)
                 ? "the branch is protected, and the swarm never pushes to such a branch"
                 : null;
     }

@@ -64,7 +64,7 @@ final class ReviewRun {
                 .put("number", pull.number())
                 .put("branch", pull.branch())
                 .put("base", pull.base())
-                .put("title", "Address the feedback on pull request " + pull.number());
+                .putIfAbsent("title", run.spec().textNode("Address the feedback on pull request " + pull.number()));
         var parameters = run.spec().withObjectProperty("parameters");
         feedback.parameters().forEach(parameters::put);
         var spec = repository.template.getSpec();

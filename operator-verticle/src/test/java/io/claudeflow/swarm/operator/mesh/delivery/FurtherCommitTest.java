@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.forges.Branches;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.Reviews;
@@ -115,7 +116,10 @@ class FurtherCommitTest extends DeliveryFixture {
         switch (words) {
             case "from a fork" -> pullRequest.fromFork = true;
             case "the default branch" -> repository.defaultBranch = BRANCH;
-            case "the protected branch" -> repository.protectedBranches.add(BRANCH);
+            case "the protected branch" -> {
+                repository.protectedBranches.add(BRANCH);
+                pullRequest.author = "maintainer";
+            }
             default -> {
                 pullRequest.state = words.equals("has closed")
                         ? Forge.PullRequest.State.CLOSED
@@ -127,6 +131,19 @@ class FurtherCommitTest extends DeliveryFixture {
         assertStopped(reason, words, check(round()));
         assertStopped(reason, words, deliver(round()));
         assertEquals(tip, repository.tip(BRANCH).id());
+    }
+
+    @Test
+    void theSwarmsOwnProtectedBranchGetsItsCommitUnlessARuleForbidsThePush() {
+        repository.protectedBranches.add(BRANCH);
+        repository.forbiddenPrefixes.add("swarm/");
+        assertFailed("forbids pushing to " + BRANCH, check(round()));
+
+        repository.forbiddenPrefixes.clear();
+        repository.hooks.add(new Branches.Hooks("lefthook", "lefthook.yml", ""));
+        assertEquals(new Outcome.Ready(), check(round()));
+        assertEquals(deliveredRound().commit(), repository.tip(BRANCH).id());
+        assertTrue(pullRequest.description.contains("hooks in `lefthook.yml` did not run"), pullRequest.description);
     }
 
     @Test

@@ -159,4 +159,51 @@ class FeedbackTest {
         task.getMetadata().setAnnotations(Map.of("swarm.claudeflow.io/feedback-warnings", stored + ",NEWER"));
         assertEquals(List.of(FeedbackWarning.values()), FeedbackWarning.of(task));
     }
+
+    private void remark(String text, Reviews.Span span, Reviews.Excerpt.Fate fate, int line) {
+        shop.excerpts.put(span, new Reviews.Excerpt(span.text(), fate, line));
+        pull.remarks.add(new Reviews.Remark("maintainer", false, "f", List.of(span), text));
+    }
+
+    @Test
+    void aCommentHasThePresentNumbersOfItsLinesAndTheirTextOnceForEachThread() {
+        var range = new Reviews.Span("f", "", false, 10, 11, "a\n  b\n");
+        remark("Moved.", range, Reviews.Excerpt.Fate.UNCHANGED, 30);
+        remark("A reply.", range, Reviews.Excerpt.Fate.UNCHANGED, 30);
+        remark("Changed.", new Reviews.Span("f", "", false, 2, 2, "c\n"), Reviews.Excerpt.Fate.CHANGED, 22);
+        remark("Removed.", new Reviews.Span("f", "", true, 5, 5, "d\n"), Reviews.Excerpt.Fate.UNKNOWN, 0);
+
+        assertTrue(text().contains("""
+                A comment by maintainer on f, lines 30 to 31:
+                Moved.
+                The code there:
+                | a
+                |   b
+
+                A comment by maintainer on f, lines 30 to 31:
+                A reply.
+
+                A comment by maintainer on f, line 2 of an earlier commit (changed since, and now near line 22):
+                Changed.
+                The code there at the time of the comment:
+                | c
+
+                A comment by maintainer on f, line 5 of the file as it was before the pull request:
+                Removed.
+                The code there before the pull request:
+                | d
+                """), this::text);
+    }
+
+    @Test
+    void longLinesTakeNoRoomFromComments() {
+        for (int line = 1; line <= 20; line++) {
+            remark("Comment " + line + ".", new Reviews.Span("f", "", false, line, line, "ü".repeat(9_000)),
+                    Reviews.Excerpt.Fate.UNCHANGED, line);
+        }
+
+        assertTrue(text().contains("Comment 1.\n\n") && text().contains("Comment 20.\nThe code there"));
+        assertTrue(text().getBytes(UTF_8).length < 49 << 10);
+        assertEquals(Set.of(FeedbackWarning.COMMENTS_CUT), read().warnings());
+    }
 }
