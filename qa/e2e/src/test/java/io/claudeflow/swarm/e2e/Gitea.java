@@ -213,6 +213,16 @@ final class Gitea implements AutoCloseable {
                             "comments", List.of(Map.of("path", path, "new_position", line, "body", text))));
         }
 
+        /** Lets writers push to all branches, but not by force. */
+        void addRuleForAllBranches() {
+            call(User.MAINTAINER, "POST", "/branch_protections", Map.of("rule_name", "**", "enable_push", true));
+        }
+
+        /** Changes that rule. */
+        void demandSignatures(boolean demanded) {
+            call(User.MAINTAINER, "PATCH", "/branch_protections/**", Map.of("require_signed_commits", demanded));
+        }
+
         void failStatus(String commit, String check, String description) {
             call(User.MAINTAINER, "POST", "/statuses/" + commit,
                     Map.of("state", "failure", "context", check, "description", description));

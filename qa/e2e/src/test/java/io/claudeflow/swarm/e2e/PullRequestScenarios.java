@@ -250,6 +250,43 @@ abstract class PullRequestScenarios {
         }
     }
 
+    @Tag("thorough")
+    @Test
+    void aScheduleObeysTheRulesOfTheServerNamesHooksAndClosesItsObsoletePullRequest() {
+        files.replies(shell("echo right > f"), "SAY Done.");
+        terminal.ok("echo wrong > f; echo 'repos: []' > .pre-commit-config.yaml");
+        var ruled = gitea.publish(terminal, "ruled");
+        ruled.addRuleForAllBranches();
+        terminal.ok("""
+                create ruled "executor: llm, task: Fix it., tools: [shell],
+                  consensus: {check: {task: git add -A && git grep --cached right f}},
+                  schedule: {cron: '@yearly'}, pullRequest: {}, inputs: [{git: {url: '%s', secretRef: {name: ruled}}}]"
+                k create secret generic ruled --from-literal=token=$TOKEN
+                """.formatted(ruled.url()));
+        var run = "swarm task submit --from ruled --wait --name ruled-";
+        try {
+            ruled.demandSignatures(true);
+            terminal.run(run + 1).says("the work has not begun", "demands signed commits");
+            assertEquals(0, provider.served.size(), "the rule is found before a model is called");
+
+            ruled.demandSignatures(false);
+            terminal.run(run + 2).says("/ruled/pulls/1", "did not run");
+            ruled.pullRequest(1).description().says("`.pre-commit-config.yaml` did not run", "pre-commit run");
+            terminal.ok("echo later > g; commit; git push -q origin main");
+            terminal.run(run + 3).says("Pull request: ", "/ruled/pulls/1");
+
+            terminal.ok("echo right > f; commit; git push -q origin main");
+            terminal.run(run + 4).says("closed the obsolete pull request");
+            assertEquals(ONE_CLOSED, ruled.pullRequestStates(), "the base has the same change");
+            assertEquals(1, ruled.commentsBy(Gitea.User.SWARM, 1).size());
+
+            terminal.ok("echo wrong again > f; commit; git push -q origin main");
+            terminal.run(run + 5).says("/ruled/pulls/2");
+        } finally {
+            terminal.run("k delete swarmtask ruled");
+        }
+    }
+
     private void awaitOneBranchOfTheSwarmOnMain() {
         var main = terminal.value("git rev-parse main");
         Awaitility.await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
