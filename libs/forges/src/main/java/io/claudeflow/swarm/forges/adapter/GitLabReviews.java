@@ -8,6 +8,7 @@ import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.JobLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
