@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 class ProcessTest {
     private static final DescribedPredicate<JavaClass> NO_MAIN = DescribedPredicate.not(Predicates.simpleName("Main"));
 
+    /** The classes of qa/checks run in tests and in the compiler, never in a pod. */
     static final ArchRule ENVIRONMENT = noClasses().that(NO_MAIN)
+            .and()
+            .resideOutsideOfPackage(House.ROOT + ".checks")
             .should()
             .callMethod(System.class, "getenv")
             .orShould()
