@@ -102,7 +102,9 @@ class Terminal:
         self.screen = ""
         self.master, slave = pty.openpty()
         attach = "import os, signal, sys; os.login_tty(0); signal.signal(signal.SIGINT, signal.SIG_DFL); signal.signal(signal.SIGHUP, signal.SIG_DFL); os.execvp(sys.argv[1], sys.argv[1:])"
-        self.process = subprocess.Popen([sys.executable, "-c", attach, *SWARM, *words], stdin=slave, stdout=slave, stderr=slave)
+        # The launcher tells Java of its terminal, and a test may start Java without it.
+        self.process = subprocess.Popen([sys.executable, "-c", attach, *SWARM, *words], stdin=slave, stdout=slave, stderr=slave,
+                                        env=os.environ | {"SWARM_TERMINAL": "24 80"})
         os.close(slave)
 
     def read(self) -> str:
