@@ -87,7 +87,9 @@ public record AutoStart(CommandContext context, DataDirectory data) {
             var board = new Board(new Readiness(run.get().terms()), run.get().started());
             var wanted = new OpenWork(api).clusters().stream().map(AutoStart::place).toList();
             if (!silent(api, board).until(
-                    () -> lifetime == Lifetime.FOR_READING ? board.readable(wanted) : board.ready(wanted),
+                    SwarmStartup.noting(
+                            () -> lifetime == Lifetime.FOR_READING ? board.readable(wanted) : board.ready(wanted),
+                            context.terminal(), board, wanted, System.nanoTime()),
                     AWAKE_WITHIN)) {
                 // The command may be the one that shows the cause, or that removes it.
                 context.terminal().say("swarm: the swarm is not ready: " + String.join("; ", board.unready(wanted)));
@@ -207,7 +209,9 @@ public record AutoStart(CommandContext context, DataDirectory data) {
         }
         var board = new Board(new Readiness(run.get().terms()), run.get().started());
         var wanted = List.of(place(cluster));
-        if (!silent(api, board).until(wanted, READY_WITHIN)) {
+        if (!silent(api, board).until(
+                SwarmStartup.noting(() -> board.ready(wanted), context.terminal(), board, wanted, System.nanoTime()),
+                READY_WITHIN)) {
             throw new SwarmException(ErrorCode.INDETERMINATE,
                     "the swarm is not ready: " + String.join("; ", board.unready(wanted)) + "; see: swarm status");
         }

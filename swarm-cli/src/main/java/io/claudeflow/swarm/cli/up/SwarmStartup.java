@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.terminal.Age;
 import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.cli.up.live.Board;
 import io.claudeflow.swarm.cli.up.live.LiveDisplay;
 import io.claudeflow.swarm.cli.up.live.Readiness;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Brings up a swarm on a running API server: applies the files, shows the progress, and prints what to do next. */
@@ -65,7 +67,8 @@ final class SwarmStartup {
                         .toList()
                 : manifests.clusters();
         var board = new Board(new Readiness(terms), started);
-        boolean ready = await(board, wanted, limit);
+        boolean ready = new LiveDisplay(api, terminal, board, begin)
+                .until(noting(() -> board.ready(wanted), terminal, board, wanted, begin), limit);
         var waited = Age.waited(Duration.ofNanos(System.nanoTime() - begin));
         terminal.line("");
         if (ready) {
@@ -86,19 +89,20 @@ final class SwarmStartup {
         return !ready ? ExitCode.TIMED_OUT : unresolved.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    private boolean await(Board board, List<String> wanted, @Nullable Duration limit) throws InterruptedException {
+    /** The same condition, which also tells the user each minute what the start waits for. */
+    static BooleanSupplier noting(BooleanSupplier reached, Terminal terminal, Board board, List<String> wanted,
+            long begin) {
         var noted = new AtomicLong(begin);
-        return new LiveDisplay(api, context.terminal(), board, begin).until(() -> {
-            boolean ready = board.ready(wanted);
+        return () -> {
+            boolean ready = reached.getAsBoolean();
             long now = System.nanoTime();
             if (!ready && now - noted.get() > NOTE_EVERY.toNanos()) {
                 noted.set(now);
-                context.terminal()
-                        .say("swarm: still waiting after " + Age.waited(Duration.ofNanos(now - begin)) + ": "
-                                + String.join("; ", board.unready(wanted)));
+                terminal.say("swarm: still waiting after " + Age.waited(Duration.ofNanos(now - begin)) + ": "
+                        + String.join("; ", board.unready(wanted)));
             }
             return ready;
-        }, limit);
+        };
     }
 
     private void next(boolean empty, String how) {
