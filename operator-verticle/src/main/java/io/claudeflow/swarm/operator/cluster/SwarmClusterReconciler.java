@@ -62,9 +62,6 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
 
     private static final Logger LOG = LoggerFactory.getLogger(SwarmClusterReconciler.class);
 
-    /** How often pods that have not started are checked for problems. */
-    private static final Duration POD_POLL_INTERVAL = Duration.ofSeconds(5);
-
     private final Images images;
     private final MeshOperators meshOperators;
     private final String ownNamespace;
@@ -78,6 +75,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     private final Rollouts rollouts;
     private final RetiredVolumes volumes = new RetiredVolumes();
     private final VolumeClaims claims;
+    private final PodPolls polls = new PodPolls();
     private final ReadAfterWriteCache<SwarmCluster> latest = new ReadAfterWriteCache<>();
     /** Backoff for failures that end without an event: a taken name, a quota, a permission, an object that another party creates. */
     private final RetryDelay pauses = new RetryDelay(System::nanoTime);
@@ -151,6 +149,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             volumes.forget(cached);
             claims.forget(cached);
             pauses.end(cached.getMetadata().getUid());
+            polls.end(cached.getMetadata().getUid());
             var replacement = clusters.get(cached.getMetadata().getNamespace(), cached.getMetadata().getName())
                     .filter(present -> !present.getMetadata().getUid().equals(cached.getMetadata().getUid()));
             monitoring.forget(cached, replacement.isPresent(), context.getClient());
@@ -222,10 +221,11 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             return control.rescheduleAfter(pauses.next(uid));
         }
         pauses.end(uid);
-        return control.rescheduleAfter(
-                awaitsPods(held, after, cache) || claims.pending(held)
-                        ? POD_POLL_INTERVAL
-                        : MonitoringSync.interval(clusters.size()));
+        if (awaitsPods(held, after, cache) || claims.pending(held)) {
+            return control.rescheduleAfter(polls.next(uid));
+        }
+        polls.end(uid);
+        return control.rescheduleAfter(MonitoringSync.interval(clusters.size()));
     }
 
     private ObservedResources observe(SwarmCluster cluster, @Nullable PodCertificate certificate, ClusterCaches cache,
