@@ -18,7 +18,7 @@ import java.util.Properties;
  *
  * @param pid the process ID
  * @param started start time of the process, as precise as the system reports it; the epoch if it does not
- * @param terms Raft term of each SwarmCluster ({@code namespace/name}) when the API server began to serve
+ * @param terms Raft term of each SwarmCluster, by its UID, before any pod of this run had started
  * @param directory where the swarm was started; empty: unknown
  */
 public record RunRecord(long pid, Instant started, Map<String, Long> terms, String directory) {

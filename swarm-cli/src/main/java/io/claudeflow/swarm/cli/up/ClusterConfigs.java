@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Builds the local cluster's configuration from the command line and this process's environment. */
 final class ClusterConfigs {
@@ -26,7 +27,8 @@ final class ClusterConfigs {
 
     private ClusterConfigs() {}
 
-    static LocalClusterConfig of(CommandContext context, UpRequest request) {
+    /** @param beforePods reads what the previous run has left, while no pod can change it */
+    static LocalClusterConfig of(CommandContext context, UpRequest request, Consumer<KubeApi> beforePods) {
         var path = context.variables().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
         var folders = new ArrayList<Path>();
         var assets = context.variable("KUBEBUILDER_ASSETS");
@@ -44,11 +46,12 @@ final class ClusterConfigs {
         return new LocalClusterConfig(NAME, request.data().path(), request.apiServer(), programs,
                 request.isolation(), request.lifetime() == Lifetime.FOR_READING ? ImageTable.stores(images) : images,
                 java, access -> {
-                    if (!request.resume()) {
-                        try (var api = KubeApi.open(new KubeTarget(request.data().kubeconfig(),
-                                "the API server of this swarm does not answer"))) {
+                    try (var api = KubeApi.open(new KubeTarget(request.data().kubeconfig(),
+                            "the API server of this swarm does not answer"))) {
+                        if (!request.resume()) {
                             new OpenWork(api).refuse(request.data());
                         }
+                        beforePods.accept(api);
                     }
                     prepareMemories(access, request.data().path());
                 });

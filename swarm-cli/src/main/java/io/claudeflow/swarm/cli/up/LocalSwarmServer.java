@@ -49,13 +49,13 @@ final class LocalSwarmServer implements AutoCloseable {
         DataFolder.make(data);
         SwarmLog.open(context, data.log());
         long begin = System.nanoTime();
-        var cluster = LocalCluster.start(ClusterConfigs.of(context, request));
+        var terms = new HashMap<String, Long>();
+        var cluster = LocalCluster.start(ClusterConfigs.of(context, request, api -> new OpenWork(api).clusters()
+                .forEach(stored -> terms.put(stored.uid(), Readiness.term(stored)))));
         took("cluster started", begin);
         LocalPrometheus prometheus = null;
         try {
             var api = KubeApi.open(new KubeTarget(data.kubeconfig(), "the API server of this swarm does not answer"));
-            var terms = terms(api);
-            took("API server read", begin);
             // First, so that the operator finds the ConfigMap for the rules at once.
             if (request.monitoring()) {
                 prometheus = LocalPrometheus.start(context, data, api);
@@ -77,15 +77,6 @@ final class LocalSwarmServer implements AutoCloseable {
 
     private static void took(String what, long begin) {
         LOG.atDebug().addKeyValue("ms", Duration.ofNanos(System.nanoTime() - begin).toMillis()).log(what);
-    }
-
-    /** Raft terms from the previous run; read before any hive-mind can have held an election. */
-    private static Map<String, Long> terms(KubeApi api) {
-        var terms = new HashMap<String, Long>();
-        for (var cluster : new OpenWork(api).clusters()) {
-            terms.put(cluster.namespace() + "/" + cluster.name(), Readiness.term(cluster));
-        }
-        return terms;
     }
 
     /** Whether it is stopping or has stopped. */

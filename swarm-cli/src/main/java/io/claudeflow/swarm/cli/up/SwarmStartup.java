@@ -52,7 +52,7 @@ final class SwarmStartup {
     /**
      * Blocks until the clusters of the files, or without files the existing ones, are ready or the limit is over.
      *
-     * @param terms Raft terms when the API server began to serve
+     * @param terms as in {@link Readiness}
      * @return exit code of a command that leaves the swarm running
      */
     int run(List<Manifest> files, Map<String, Long> terms, @Nullable Duration limit, String how)

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * Decides whether a SwarmCluster is ready in this run. The status of a previous run may still say True, so a cluster that existed at the
  * start must have elected a leader since.
  *
- * @param termsAtStart Raft term of each cluster ({@code namespace/name}) when the API server began to serve
+ * @param termsAtStart Raft term of each cluster, by its UID, before any pod of this run had started
  */
 public record Readiness(Map<String, Long> termsAtStart) {
     public Readiness {
@@ -42,10 +42,10 @@ public record Readiness(Map<String, Long> termsAtStart) {
         return cluster.condition("Ready").filter(ready -> ready.reason().equals("Full")).isPresent();
     }
 
-    /** Whether the status is from a previous run: there was no election since. */
+    /** Whether the status is from a previous run: there was no election since. A ledger that was lost begins with a lower term. */
     boolean stale(KubeObject cluster) {
-        var before = termsAtStart.get(cluster.namespace() + "/" + cluster.name());
-        return before != null && term(cluster) <= before;
+        var before = termsAtStart.get(cluster.uid());
+        return before != null && (term(cluster) == before || term(cluster) == 0);
     }
 
     /** Raft term of a cluster's hive-mind; 0 before the first election. */

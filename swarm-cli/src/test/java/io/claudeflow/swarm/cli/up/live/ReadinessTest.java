@@ -20,7 +20,7 @@ class ReadinessTest {
     private static KubeObject cluster(long term, String agentsReady, int observed) throws JsonProcessingException {
         return new KubeObject(new ObjectMapper().readTree(
                 """
-                        {"metadata":{"name":"a","namespace":"n","generation":2},
+                        {"metadata":{"name":"a","namespace":"n","uid":"u","generation":2},
                          "status":{"phase":"Ready","observedGeneration":%d,"mesh":{"term":%d},"agents":{"connected":3},"conditions":[
                           {"type":"Ready","status":"True","reason":"AllReady","message":"all is well"},
                           {"type":"HiveMindReady","status":"True"},{"type":"AgentsReady","status":"%s"}]}}"""
@@ -37,11 +37,17 @@ class ReadinessTest {
 
     @Test
     void whatTheRunBeforeLeftDoesNotCount() throws JsonProcessingException {
-        var readiness = new Readiness(Map.of("n/a", 4L));
+        var readiness = new Readiness(Map.of("u", 4L));
         assertFalse(readiness.ready(cluster(4, "True", 2)));
         assertTrue(readiness.ready(cluster(5, "True", 2)));
         assertEquals(new BoardRow("swarmcluster", "n/a", "Starting", ""),
                 BoardRow.cluster(cluster(4, "True", 2), readiness));
+    }
+
+    @Test
+    void aClusterThatWasCreatedAgainOrHasLostItsLedgerBecomesReady() throws JsonProcessingException {
+        assertTrue(new Readiness(Map.of("deleted", 1L)).ready(cluster(1, "True", 2)));
+        assertTrue(new Readiness(Map.of("u", 4L)).ready(cluster(1, "True", 2)));
     }
 
     @ParameterizedTest
@@ -56,7 +62,7 @@ class ReadinessTest {
 
     @Test
     void aStartSaysWhatItWaitsFor() throws JsonProcessingException {
-        var board = new Board(new Readiness(Map.of("n/a", 4L)), Instant.EPOCH);
+        var board = new Board(new Readiness(Map.of("u", 4L)), Instant.EPOCH);
         assertEquals(List.of("no pod of the operator is ready"), board.unready(List.of()));
         assertEquals(List.of("n/a: not there yet"), board.unready(List.of("n/a")));
         board.put(Board.Part.CLUSTER, cluster(4, "True", 2));
