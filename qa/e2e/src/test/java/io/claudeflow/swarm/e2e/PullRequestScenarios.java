@@ -259,7 +259,7 @@ abstract class PullRequestScenarios {
         ruled.addRuleForAllBranches();
         terminal.ok("""
                 create ruled "executor: llm, task: Fix it., tools: [shell],
-                  consensus: {check: {task: git add -A && git grep --cached right f}},
+                  strategy: consensus, consensus: {inTurn: true, check: {task: git add -A && git grep --cached right f}},
                   schedule: {cron: '@yearly'}, pullRequest: {}, inputs: [{git: {url: '%s', secretRef: {name: ruled}}}]"
                 k create secret generic ruled --from-literal=token=$TOKEN
                 """.formatted(ruled.url()));
@@ -270,7 +270,7 @@ abstract class PullRequestScenarios {
             assertEquals(0, provider.served.size(), "the rule is found before a model is called");
 
             ruled.demandSignatures(false);
-            terminal.run(run + 2).says("/ruled/pulls/1", "did not run");
+            terminal.run(run + 2).says("did not run", "/ruled/pulls/1");
             ruled.pullRequest(1).description().says("`.pre-commit-config.yaml` did not run", "pre-commit run");
             terminal.ok("echo later > g; commit; git push -q origin main");
             terminal.run(run + 3).says("Pull request: ", "/ruled/pulls/1");

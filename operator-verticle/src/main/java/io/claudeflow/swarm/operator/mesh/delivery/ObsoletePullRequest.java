@@ -62,6 +62,8 @@ record ObsoletePullRequest(SwarmTask task, Forge forge, Forge.PullRequest pull, 
                     + "A later run that has changes opens a new pull request. If you reopen this one, the swarm does not close it again.");
         }
         forge.close(pull.number(), pull.description() + "\n\n" + CLOSED);
-        return new Outcome.NoChanges("it has closed the obsolete pull request " + pull.url(), List.of());
+        var closed = "has closed the obsolete pull request " + pull.url();
+        return new Outcome.NoChanges("it " + closed,
+                List.of("this run " + closed + ", because " + pull.base() + " " + whatBaseHas));
     }
 }

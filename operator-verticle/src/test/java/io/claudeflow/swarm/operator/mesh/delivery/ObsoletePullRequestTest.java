@@ -45,7 +45,8 @@ class ObsoletePullRequestTest extends DeliveryFixture {
     void itIsClosedWithOneCommentAndALaterPatchGetsANewOne(String inBase, String reason) {
         memory.baseCommit = person.push("main", plain("cart.py", inBase));
 
-        assertEquals(new Outcome.NoChanges("it has closed the obsolete pull request " + pull.url(), List.of()), run());
+        assertContains("closed the obsolete pull request " + pull.url() + ", because main " + reason,
+                run().warnings().toString());
         assertEquals(new Outcome.NoChanges(), run());
 
         assertEquals(List.of(State.CLOSED, 1), List.of(pull.state, pull.comments.size()));
