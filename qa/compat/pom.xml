@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.5.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.6.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>swarm-compat</artifactId>
   <description>Compares the public types, gRPC messages, CRDs and OpenAPI files with those of the supported releases.</description>
   <properties>
