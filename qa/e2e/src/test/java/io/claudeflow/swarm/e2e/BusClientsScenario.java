@@ -33,10 +33,14 @@ final class BusClientsScenario {
     }
 
     static void run(int round) {
-        bash("set -e\n" + (round > 1 ? "kubectl rollout restart statefulset research-swarm-hivemind\n" : """
-                kubectl patch swarmcluster research-swarm --type merge -p '{"spec": {"network": {"tcpBridge": true}}}'
-                until [[ $(kubectl get statefulset research-swarm-hivemind -o yaml) = *HIVEMIND_TCP_BRIDGE* ]]; do sleep 1; done
-                """) + AWAIT_ROLLOUT).ok();
+        bash("set -e\n"
+                + (round > 1
+                        ? "kubectl rollout restart statefulset research-swarm-hivemind\n"
+                        : """
+                                kubectl patch swarmcluster research-swarm --type merge -p '{"spec": {"network": {"tcpBridge": true}}}'
+                                until [[ $(kubectl get statefulset research-swarm-hivemind -o yaml) = *HIVEMIND_TCP_BRIDGE* ]]; do sleep 1; done
+                                """)
+                + AWAIT_ROLLOUT).ok();
         var typed = ShellBlock.under("docs/reference/events.md", "From outside a cluster")
                 .replace("kubectl port", "$KUBECTL port");
         var said = bash("""

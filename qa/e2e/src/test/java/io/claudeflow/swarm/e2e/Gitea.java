@@ -230,7 +230,8 @@ final class Gitea implements AutoCloseable {
 
         /** The token with which a runner registers for this repository. */
         String runnerToken() {
-            return call(User.MAINTAINER, "POST", "/actions/runners/registration-token", Map.of()).path("token").asText();
+            return call(User.MAINTAINER, "POST", "/actions/runners/registration-token", Map.of()).path("token")
+                    .asText();
         }
 
         void comment(User author, int issue, String text) {

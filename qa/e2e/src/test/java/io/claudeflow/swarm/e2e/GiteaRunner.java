@@ -22,7 +22,8 @@ final class GiteaRunner {
     GiteaRunner(Gitea gitea, Gitea.Repository repository, Terminal terminal) {
         this.gitea = gitea;
         this.terminal = terminal;
-        var runner = call("Register", Map.of("name", "test", "token", repository.runnerToken(), "labels", List.of("host")))
+        var runner = call("Register",
+                Map.of("name", "test", "token", repository.runnerToken(), "labels", List.of("host")))
                 .path("runner");
         identity = Map.of("x-runner-uuid", runner.path("uuid").asText(), "x-runner-token",
                 runner.path("token").asText());
@@ -39,8 +40,10 @@ final class GiteaRunner {
         for (var step : workflow.findPath("steps")) {
             if (passed || step.path("if").asText().equals("always()")) {
                 log.add("::group::Run " + step.path("name").asText());
-                log.addAll(terminal.stdout("bash -e 2>&1 <<'STEP' || echo \"##[error]Process completed with exit code $?.\"\n"
-                        + step.path("run").asText() + "\nSTEP").lines());
+                log.addAll(terminal
+                        .stdout("bash -e 2>&1 <<'STEP' || echo \"##[error]Process completed with exit code $?.\"\n"
+                                + step.path("run").asText() + "\nSTEP")
+                        .lines());
                 passed &= !log.getLast().startsWith("##[error]");
             }
         }
@@ -48,7 +51,8 @@ final class GiteaRunner {
         call("UpdateLog", Map.of("taskId", task.path("id"), "noMore", true, "rows",
                 log.stream().map(line -> Map.of("time", now, "content", line)).toList()));
         call("UpdateTask", Map.of("state",
-                Map.of("id", task.path("id"), "result", passed ? "RESULT_SUCCESS" : "RESULT_FAILURE", "stoppedAt", now)));
+                Map.of("id", task.path("id"), "result", passed ? "RESULT_SUCCESS" : "RESULT_FAILURE", "stoppedAt",
+                        now)));
         return passed;
     }
 

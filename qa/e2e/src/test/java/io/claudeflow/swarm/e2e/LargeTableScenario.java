@@ -61,15 +61,18 @@ final class LargeTableScenario {
     }
 
     private void aChoiceByPhaseSparesAnUnfinishedTable() {
-        terminal.ok("""
-                for part in 1 2; do
-                  k apply -f - <<<"---
-                {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, spec: {task: 'true', suspend: $([ $part = 2 ] && echo true || echo false)},
-                 metadata: {name: open-$part, labels: {swarm.claudeflow.io/table: open}, annotations: {swarm.claudeflow.io/part: $part/2}}}"
-                done
-                k wait --for=jsonpath={.status.phase}=Completed --timeout=1m swarmtask/open-1
-                swarm task delete -n large-table --phase Completed --dry-run
-                """).says("open-1 stays, because its table has not ended").doesNotSay("open-1 deleted");
+        terminal.ok(
+                """
+                        for part in 1 2; do
+                          k apply -f - <<<"---
+                        {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, spec: {task: 'true', suspend: $([ $part = 2 ] && echo true || echo false)},
+                         metadata: {name: open-$part, labels: {swarm.claudeflow.io/table: open}, annotations: {swarm.claudeflow.io/part: $part/2}}}"
+                        done
+                        k wait --for=jsonpath={.status.phase}=Completed --timeout=1m swarmtask/open-1
+                        swarm task delete -n large-table --phase Completed --dry-run
+                        """)
+                .says("open-1 stays, because its table has not ended")
+                .doesNotSay("open-1 deleted");
         terminal.ok("swarm task delete -n large-table --selector swarm.claudeflow.io/table=open")
                 .says("open-1 deleted", "open-2 deleted");
     }

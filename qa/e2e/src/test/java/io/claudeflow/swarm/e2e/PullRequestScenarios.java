@@ -257,12 +257,14 @@ abstract class PullRequestScenarios {
         terminal.ok("echo wrong > f; echo 'repos: []' > .pre-commit-config.yaml");
         var ruled = gitea.publish(terminal, "ruled");
         ruled.addRuleForAllBranches();
-        terminal.ok("""
-                create ruled "executor: llm, task: Fix it., tools: [shell],
-                  strategy: consensus, consensus: {inTurn: true, check: {task: git add -A && git grep --cached right f}},
-                  schedule: {cron: '@yearly'}, pullRequest: {}, inputs: [{git: {url: '%s', secretRef: {name: ruled}}}]"
-                k create secret generic ruled --from-literal=token=$TOKEN
-                """.formatted(ruled.url()));
+        terminal.ok(
+                """
+                        create ruled "executor: llm, task: Fix it., tools: [shell],
+                          strategy: consensus, consensus: {inTurn: true, check: {task: git add -A && git grep --cached right f}},
+                          schedule: {cron: '@yearly'}, pullRequest: {}, inputs: [{git: {url: '%s', secretRef: {name: ruled}}}]"
+                        k create secret generic ruled --from-literal=token=$TOKEN
+                        """
+                        .formatted(ruled.url()));
         var run = "swarm task submit --from ruled --wait --name ruled-";
         try {
             ruled.demandSignatures(true);

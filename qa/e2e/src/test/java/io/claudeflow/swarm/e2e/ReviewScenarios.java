@@ -115,21 +115,22 @@ abstract class ReviewScenarios {
     @Test
     void theCauseOfAFailedWorkflowReachesTheModelThroughItsLogAndIsNotPublished() throws IOException {
         var cause = "policy 6417 demands a second line in f";
-        terminal.ok("""
-                mkdir -p .gitea/workflows; cat > .gitea/workflows/ci.yml <<'END'
-                on: pull_request
-                jobs:
-                  policy:
-                    runs-on: host
-                    steps:
-                      - name: check
-                        run: |
-                          seq 30000; echo DEPLOY_TOKEN=marker-$((6 * 7))
-                          grep -q second f || { printf '\\033[31mpolicy %d\\033[0m demands a second line in f\\n' $((6400 + 17)); exit 1; }
-                      - name: clean up
-                        if: always()
-                        run: seq -f 'Removing the file %g' 60000
-                END""");
+        terminal.ok(
+                """
+                        mkdir -p .gitea/workflows; cat > .gitea/workflows/ci.yml <<'END'
+                        on: pull_request
+                        jobs:
+                          policy:
+                            runs-on: host
+                            steps:
+                              - name: check
+                                run: |
+                                  seq 30000; echo DEPLOY_TOKEN=marker-$((6 * 7))
+                                  grep -q second f || { printf '\\033[31mpolicy %d\\033[0m demands a second line in f\\n' $((6400 + 17)); exit 1; }
+                              - name: clean up
+                                if: always()
+                                run: seq -f 'Removing the file %g' 60000
+                        END""");
         var repository = pullRequestForAnIssue("logged", " --review-logs");
         var runner = new GiteaRunner(gitea, repository, terminal);
         assertFalse(runner.runOneJob());

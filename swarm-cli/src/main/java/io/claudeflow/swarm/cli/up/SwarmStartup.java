@@ -80,7 +80,8 @@ final class SwarmStartup {
                                     + ", " + Phrases.counted(board.connected(), "agent")));
         } else {
             terminal.say("swarm: not ready after " + waited + ": " + String.join("; ", board.unready(wanted))
-                    + "; it goes on, see: " + context.command() + " status" + data.option() + ", and " + context.command()
+                    + "; it goes on, see: " + context.command() + " status" + data.option() + ", and "
+                    + context.command()
                     + " logs POD" + data.option());
         }
         next(wanted.isEmpty(), how);

@@ -168,7 +168,8 @@ final class GitHubReviews extends RestReviews {
         return Stream.of(beginsInBase, endsInBase)
                 .distinct()
                 .flatMap(base -> start
-                        .spanTo(end, base, text(comment, "/path"), base ? "" : text(comment, "/original_commit_id"), hunk)
+                        .spanTo(end, base, text(comment, "/path"), base ? "" : text(comment, "/original_commit_id"),
+                                hunk)
                         .stream())
                 .toList();
     }

@@ -185,7 +185,8 @@ class BranchesIT {
                 .push(Project.commit(base, false, "",
                         clone.changes(plain("b/web/src/new", "1"), plain("a/.pre-commit-config.yaml", "repos"))));
 
-        assertEquals(List.of(".pre-commit-config.yaml", ".config/lefthook.toml", "web/.husky/pre-commit", "package.json"),
+        assertEquals(
+                List.of(".pre-commit-config.yaml", ".config/lefthook.toml", "web/.husky/pre-commit", "package.json"),
                 ((Branches.Pushed.Done) pushed).hooks().stream().map(Branches.Hooks::file).toList());
     }
 

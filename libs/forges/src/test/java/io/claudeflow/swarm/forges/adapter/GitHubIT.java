@@ -147,7 +147,10 @@ class GitHubIT {
     }
 
     private List<String> subjects(String branch) {
-        return project.forge.rules(branch).stream().map(rule -> (rule.subject() + " " + rule.pattern()).strip()).toList();
+        return project.forge.rules(branch)
+                .stream()
+                .map(rule -> (rule.subject() + " " + rule.pattern()).strip())
+                .toList();
     }
 
     @Test

@@ -102,12 +102,16 @@ class GitLabIT {
     }
 
     private List<String> subjects(String branch) {
-        return project.forge.rules(branch).stream().map(rule -> (rule.subject() + " " + rule.pattern()).strip()).toList();
+        return project.forge.rules(branch)
+                .stream()
+                .map(rule -> (rule.subject() + " " + rule.pattern()).strip())
+                .toList();
     }
 
     @Test
     void aRangeThatAPushHasLeftBehindFollowsItsPosition() {
-        var range = Map.of("start", Map.of("type", "new", "new_line", 10), "end", Map.of("type", "new", "new_line", 14));
+        var range = Map.of("start", Map.of("type", "new", "new_line", 10), "end",
+                Map.of("type", "new", "new_line", 14));
         var note = Map.of("author", Map.of("id", 2), "position",
                 Map.of("new_path", "file", "head_sha", "newer", "new_line", 34, "line_range", range));
         server.interceptor = request -> Optional.of(Response.of(200, List.of(Map.of("notes", List.of(note)))))

@@ -172,7 +172,8 @@ class JobLogsIT {
         }
 
         private JobLog fromStorage(Duration timeout, HttpHandler handler) throws IOException {
-            var storage = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/", handler);
+            var storage = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0, "/",
+                    handler);
             storage.start();
             try {
                 jobs.storage = "http://127.0.0.1:" + storage.getAddress().getPort();

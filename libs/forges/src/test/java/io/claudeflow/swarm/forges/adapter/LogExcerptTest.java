@@ -50,14 +50,15 @@ class LogExcerptTest {
                 2026-01-01T00:00:01.1234567Z \033[31mred\033[0m\0
                 2026-01-01T00:00:02.1234567Z 10%\r100%
                 """));
-        assertEquals(new JobLog.Text("$ make\none line\n[the job's script has ended]\nERROR: Job failed", true), read("""
-                2026-01-01T00:00:00.000000Z 00O section_start:1:step_script[collapsed=true]\r\033[0K
-                2026-01-01T00:00:00.000000Z 00O+\033[32;1m$ make\033[0;m
-                2026-01-01T00:00:00.000000Z 01E one\s
-                2026-01-01T00:00:00.000000Z 01E+line
-                2026-01-01T00:00:00.000000Z 00O section_end:2:step_script\r\033[0Ksection_end:2:other\r\033[0K
-                2026-01-01T00:00:00.000000Z 00O+\033[31;1mERROR: Job failed
-                """));
+        assertEquals(new JobLog.Text("$ make\none line\n[the job's script has ended]\nERROR: Job failed", true),
+                read("""
+                        2026-01-01T00:00:00.000000Z 00O section_start:1:step_script[collapsed=true]\r\033[0K
+                        2026-01-01T00:00:00.000000Z 00O+\033[32;1m$ make\033[0;m
+                        2026-01-01T00:00:00.000000Z 01E one\s
+                        2026-01-01T00:00:00.000000Z 01E+line
+                        2026-01-01T00:00:00.000000Z 00O section_end:2:step_script\r\033[0Ksection_end:2:other\r\033[0K
+                        2026-01-01T00:00:00.000000Z 00O+\033[31;1mERROR: Job failed
+                        """));
     }
 
     @ParameterizedTest

@@ -116,7 +116,10 @@ final class MockGitLab extends MockServer {
             }
             case "GET /merge_requests/N/discussions" -> page(request, project.item(number).threads.stream()
                     .map(thread -> Map.of("notes",
-                            thread.comments().stream().flatMap(event -> notes(project, project.item(number), event)).toList())));
+                            thread.comments()
+                                    .stream()
+                                    .flatMap(event -> notes(project, project.item(number), event))
+                                    .toList())));
             case "GET /merge_requests/N/diffs" -> page(request, project.item(number)
                     .hunks()
                     .entrySet()

@@ -67,7 +67,8 @@ final class MockJobs {
             case "/repository/commits/N/statuses" ->
                 server.page(request, ofCommit.filter(job -> job.run < 100).map(MockJobs::onGitLab));
             case "/pipelines/N/jobs" -> server.page(request,
-                    ofRun.filter(job -> job.downstream == 0 && !(job.passed && request.parameter("scope").equals("failed")))
+                    ofRun.filter(
+                            job -> job.downstream == 0 && !(job.passed && request.parameter("scope").equals("failed")))
                             .map(MockJobs::onGitLab));
             case "/pipelines/N/bridges" ->
                 server.page(request, ofRun.filter(job -> job.downstream != 0).map(MockJobs::onGitLab));

@@ -19,7 +19,8 @@ record MockReviewComments(MockRepository repository, MockRepository.Discussion t
     }
 
     private List<String> hunk(int context) {
-        return Programs.text(repository.folder, "git", "diff", "-U" + context, thread.base(), thread.commit(), "--", "file")
+        return Programs
+                .text(repository.folder, "git", "diff", "-U" + context, thread.base(), thread.commit(), "--", "file")
                 .lines()
                 .dropWhile(line -> !line.startsWith("@@"))
                 .toList();

@@ -67,8 +67,10 @@ interface ServerContract {
                         Map.of(-11, "Keep it.", 10, "Rename it.", 12, "Why?", 25, "Outside of the diff."));
         project.clone.push(BRANCH, plain("file", lines(101, 120) + lines(1, 9) + "A\nb\nc\n" + lines(12, 30)));
 
-        assertEquals(List.of(new Excerpt("line 11\n", Excerpt.Fate.UNKNOWN, 0), new Excerpt("a\n", Excerpt.Fate.CHANGED, 30),
-                new Excerpt("c\n", Excerpt.Fate.UNCHANGED, 32), new Excerpt("line 24\n", Excerpt.Fate.UNCHANGED, 45)),
+        assertEquals(
+                List.of(new Excerpt("line 11\n", Excerpt.Fate.UNKNOWN, 0), new Excerpt("a\n", Excerpt.Fate.CHANGED, 30),
+                        new Excerpt("c\n", Excerpt.Fate.UNCHANGED, 32),
+                        new Excerpt("line 24\n", Excerpt.Fate.UNCHANGED, 45)),
                 excerpts(project, pull));
         project.clone.push(BRANCH, new Clone.File("file", 0, ""), plain("other", "1"));
         assertEquals(new Excerpt("c\n", Excerpt.Fate.FILE_GONE, 0), excerpts(project, pull).get(2));
@@ -83,7 +85,8 @@ interface ServerContract {
         people.review("dismissed", number, "maintainer", REQUEST_CHANGES, "First.", Map.of());
         people.review("dismissed", number, "maintainer", APPROVE, "", Map.of());
         http().dismissLastReview("dismissed", number);
-        assertEquals(List.of(List.of(), List.of()), List.of(reviews.events(number, "swarm"), reviews.unresolved(number)));
+        assertEquals(List.of(List.of(), List.of()),
+                List.of(reviews.events(number, "swarm"), reviews.unresolved(number)));
     }
 
     @Test
@@ -100,11 +103,13 @@ interface ServerContract {
         assertTrue(texts.containsAll(List.of("First.", "Second.")), texts::toString);
 
         http().dismissLastReview("repeated", number);
-        assertEquals(List.of(List.of(), List.of()), List.of(reviews.events(number, "swarm"), reviews.unresolved(number)));
+        assertEquals(List.of(List.of(), List.of()),
+                List.of(reviews.events(number, "swarm"), reviews.unresolved(number)));
     }
 
     @Test
-    default void aRuleAgainstForcedPushesLetsTheBranchGetNewPatchesAndANewBase(@TempDir Path folder) throws IOException {
+    default void aRuleAgainstForcedPushesLetsTheBranchGetNewPatchesAndANewBase(@TempDir Path folder)
+            throws IOException {
         var project = new Project(server(), "unforced", folder);
         var clone = project.clone;
         var branches = project.forge.branches();

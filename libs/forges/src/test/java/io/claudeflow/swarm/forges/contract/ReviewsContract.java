@@ -127,7 +127,8 @@ public interface ReviewsContract {
         return reviews.unresolved(number)
                 .stream()
                 .filter(remark -> !remark.path().isEmpty())
-                .map(remark -> remark.user() + " " + remark.path() + ":" + remark.spans().getFirst().first() + " " + remark.text())
+                .map(remark -> remark.user() + " " + remark.path() + ":" + remark.spans().getFirst().first() + " "
+                        + remark.text())
                 .toList();
     }
 

@@ -78,7 +78,8 @@ public final class LikelySecrets {
     /** The word may also begin the match, as in sha512-…. */
     private static boolean isChecksum(String text, MatchResult match) {
         return CHECKSUM
-                .matcher(text.substring(Math.max(0, match.start() - CHECKSUM_DISTANCE), match.start() + "sha512-".length()))
+                .matcher(text.substring(Math.max(0, match.start() - CHECKSUM_DISTANCE),
+                        match.start() + "sha512-".length()))
                 .find();
     }
 

@@ -203,7 +203,7 @@ final class Delivery {
     /** If this task's description is there already, the pull request is opened again, which only sets the labels that a crash has left out. */
     private Forge.Opened publish(Forge.@Nullable PullRequest open, String description) {
         if (open != null && !Description.isOf(task, open.description())) {
-            forge.describe(open.number(), 
+            forge.describe(open.number(),
                     Description.merged(task, ObsoletePullRequest.ofOpen(open.description()), description));
             return new Forge.Opened(open, List.of());
         }

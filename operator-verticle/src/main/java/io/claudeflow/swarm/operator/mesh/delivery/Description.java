@@ -45,7 +45,9 @@ public final class Description {
                 + "` has made this patch" + withModel(task, evidence) + ". No person has reviewed it yet."
                 + (winner == null || evidence.reason().isEmpty()
                         ? ""
-                        : " " + Markdown.inline(winner + " has won, because " + new LogQuotes(task).removedFrom(evidence.reason())) + "."));
+                        : " " + Markdown.inline(
+                                winner + " has won, because " + new LogQuotes(task).removedFrom(evidence.reason()))
+                                + "."));
         var usage = task.getStatus().usage();
         var spent = usage == null
                 ? DescriptionSections.Spent.NOTHING

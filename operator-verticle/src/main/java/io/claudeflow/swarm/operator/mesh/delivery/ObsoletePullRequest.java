@@ -55,7 +55,9 @@ record ObsoletePullRequest(SwarmTask task, Forge forge, Forge.PullRequest pull, 
 
     private Outcome close(String whatBaseHas) {
         var reviews = forge.reviews();
-        if (reviews.comments(pull.number()).stream().noneMatch(one -> one.own() && one.text().startsWith(COMMENT.strip()))) {
+        if (reviews.comments(pull.number())
+                .stream()
+                .noneMatch(one -> one.own() && one.text().startsWith(COMMENT.strip()))) {
             reviews.comment(pull.number(), COMMENT + "The swarm closes this pull request as obsolete. "
                     + Markdown.inline("`" + pull.base() + "`") + " " + whatBaseHas + ", and the SwarmTask `"
                     + task.getMetadata().getName() + "` has found nothing to change there.\n\n"

@@ -73,7 +73,8 @@ record FailedLogs(String text, Set<FeedbackWarning> warnings) {
     private static List<FailedCheck> differentOnesFirst(List<FailedCheck> jobs) {
         var seen = new HashMap<String, Integer>();
         var ranks = new HashMap<FailedCheck, Integer>();
-        jobs.forEach(job -> ranks.put(job, seen.merge(job.name().replaceAll("(?s)[(\\[].*|\\d+", ""), 1, Integer::sum)));
+        jobs.forEach(
+                job -> ranks.put(job, seen.merge(job.name().replaceAll("(?s)[(\\[].*|\\d+", ""), 1, Integer::sum)));
         return jobs.stream().sorted(Comparator.comparingInt(job -> ranks.getOrDefault(job, 0))).toList();
     }
 

@@ -114,7 +114,9 @@ public final class Feedback {
         sections.add(failedChecks.isEmpty()
                 ? "## Failed checks of CI\n\nNone is known."
                 : "## Failed checks of CI, "
-                        + (logs.text().isEmpty() ? "whose logs are not available" : "whose available logs are in " + LOGS)
+                        + (logs.text().isEmpty()
+                                ? "whose logs are not available"
+                                : "whose available logs are in " + LOGS)
                         + "\n\n"
                         + cut(failedChecks, MAX_CHECKS_BYTES, FeedbackWarning.CHECKS_CUT));
         sections.add("## Title and description\n\n" + description(askedAt));

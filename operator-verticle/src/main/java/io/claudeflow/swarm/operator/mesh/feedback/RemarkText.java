@@ -45,7 +45,8 @@ record RemarkText(String text, String quote) {
         }
         return switch (excerpt.fate()) {
             case UNCHANGED -> lines(excerpt.line(), span);
-            case CHANGED -> reviewed + " of an earlier commit (changed since, and now near line " + excerpt.line() + ")";
+            case CHANGED ->
+                reviewed + " of an earlier commit (changed since, and now near line " + excerpt.line() + ")";
             case FILE_GONE -> reviewed + " of an earlier commit (the file has been renamed or deleted since)";
             case UNKNOWN -> reviewed + " of the commit that was reviewed (later commits may have moved that)";
         };

@@ -77,7 +77,9 @@ record JobPod(Pod pod) {
 
     /** When the step's container has ended, by the clock of its node. */
     Optional<Instant> finished() {
-        return own().map(ContainerState::getTerminated).map(ContainerStateTerminated::getFinishedAt).map(Instant::parse);
+        return own().map(ContainerState::getTerminated)
+                .map(ContainerStateTerminated::getFinishedAt)
+                .map(Instant::parse);
     }
 
     /** Why the step's container and the init containers wait. */

@@ -210,7 +210,10 @@ public final class TaskJobs {
 
     /** Reports a success with the end of the log as its result. Returns why that has to wait, or empty. */
     private Optional<String> tellLog(SwarmTask task, JobStep.Report report, List<Pod> pods, JobLogs logs, Instant now) {
-        var pod = pods.stream().filter(one -> one.getMetadata().getUid().equals(report.podUid())).findAny().orElseThrow();
+        var pod = pods.stream()
+                .filter(one -> one.getMetadata().getUid().equals(report.podUid()))
+                .findAny()
+                .orElseThrow();
         var result = logs.result(pod);
         if (result.isEmpty()) {
             var problem = "the script has succeeded, but its result is the end of the log of pod "

@@ -287,11 +287,12 @@ class ServiceMeshTest {
 
     @Test
     void theUsersAnnotationsAreKept() {
-        var swarm = VARIANTS.getFirst().with(yaml("""
-                spec:
-                  network: {serviceMesh: istio}
-                  pods: {annotations: {%s: "5432, 5701", sidecar.istio.io/nativeSidecar: "false"}}"""
-                .formatted(ISTIO_OUT)));
+        var swarm = VARIANTS.getFirst()
+                .with(yaml("""
+                        spec:
+                          network: {serviceMesh: istio}
+                          pods: {annotations: {%s: "5432, 5701", sidecar.istio.io/nativeSidecar: "false"}}"""
+                        .formatted(ISTIO_OUT)));
         var annotations = swarm.pods().getFirst().annotations();
 
         assertEquals("5432,5701,2380,5702,7444,7445,15701,26379", annotations.get(ISTIO_OUT));

@@ -40,8 +40,9 @@ class PlannedCommitTest extends DeliveryFixture {
             @Nullable String advice) {
         repository.rules.add(new BranchRule(subject, pattern, negated, "a rule demands that"));
 
-        var outcome = check(task("executor: llm, task: \"Mend it\\nName SHOP-7 in your summary.\", pullRequest: {branch: "
-                + BRANCH + ", " + fields + "}"));
+        var outcome = check(
+                task("executor: llm, task: \"Mend it\\nName SHOP-7 in your summary.\", pullRequest: {branch: "
+                        + BRANCH + ", " + fields + "}"));
 
         if (advice == null) {
             assertEquals(new Outcome.Ready(), outcome);

@@ -44,7 +44,8 @@ class SkippedHooksTest extends DeliveryFixture {
             lefthook run pre-commit,                 true,  true
             """)
     void hooksThatTheCheckRunsAreNotNamed(String check, boolean preCommit, boolean husky) {
-        var warnings = SkippedHooks.warnings(List.of(PRE_COMMIT, HUSKY), task("consensus: {check: {task: '" + check + "'}}"))
+        var warnings = SkippedHooks
+                .warnings(List.of(PRE_COMMIT, HUSKY), task("consensus: {check: {task: '" + check + "'}}"))
                 .toString();
 
         assertEquals(List.of(preCommit, husky),

@@ -107,7 +107,8 @@ class FollowUpTasksTest extends ReconcilerFixture {
         };
         assertEquals(Set.of("own", Feedback.TEXT, Feedback.DIFF), parameters.get().keySet());
 
-        swarm.apply(SwarmTask.class, "watch", "{task: x, repositories: {urls: ['" + repository.url + "'], logs: true}}");
+        swarm.apply(SwarmTask.class, "watch",
+                "{task: x, repositories: {urls: ['" + repository.url + "'], logs: true}}");
         var withLogs = parameters.get();
         assertEquals("## test\n\nthe cause", withLogs.get(Feedback.LOGS));
         assertFalse(withLogs.containsKey("pull_request_earlier_logs"));

@@ -140,7 +140,9 @@ public final class RepositoryOptions {
     public RepositoryFields fields(RepositoryList named, @Nullable String secret, @Nullable Integer parallelism) {
         return new RepositoryFields(named.urls().stream().map(RepositoryUrl::text).toList(), file != null, secret,
                 pullRequest, author, parallelism,
-                issueLabel == null ? null : new RepositoryFields.Watch(issueLabel, maintainers, reviews, branches, logs));
+                issueLabel == null
+                        ? null
+                        : new RepositoryFields.Watch(issueLabel, maintainers, reviews, branches, logs));
     }
 
     public static void checkParallelism(@Nullable Integer parallelism) {
