@@ -16,6 +16,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskTransition;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -150,7 +151,10 @@ class HivemindVerticleIT {
             // The lease lasts five seconds, and the process as a whole keeps running. The leader ticks before it hears the agent again.
             agent.freeze();
             var released = new CompletableFuture<Boolean>().completeOnTimeout(true, 7, TimeUnit.SECONDS);
-            ((VertxInternal) swarm.vertx).nettyEventLoopGroup().forEach(loop -> loop.execute(released::join));
+            // New contexts get the event loops in turn, so this holds up all of them.
+            for (int loop = 0; loop < 2 * VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE; loop++) {
+                ((VertxInternal) swarm.vertx).createEventLoopContext().runOnContext(_ -> released.join());
+            }
             released.join();
             swarm.forgetState();
             await().until(() -> swarm.state() != null);
