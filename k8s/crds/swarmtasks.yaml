@@ -921,7 +921,7 @@ spec:
                   issueLabel:
                     description: Runs once for each open issue on which a person with
                       write access has set this label. The task gets the issue in
-                      the parameter issue. It needs schedule, pullRequest and budget.tokens.
+                      the parameter issue. It needs schedule, pullRequest and a budget.
                     maxLength: 50
                     minLength: 1
                     pattern: ^[^,]+$

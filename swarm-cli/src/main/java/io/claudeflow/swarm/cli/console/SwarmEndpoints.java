@@ -75,7 +75,7 @@ final class SwarmEndpoints {
         }
     }
 
-    /** The memory has no list of its namespaces, so these are the ones that SwarmMemories name. */
+    /** The namespaces of the memory that SwarmMemories name. */
     private List<String> namespaces() {
         return objects(swarm.path("swarmmemories")).map(entry -> entry.text("spec.namespace"))
                 .distinct()

@@ -21,7 +21,7 @@ public record RepositoriesSpec(
         @Required @Size(min = 1, max = RepositoriesSpec.MAX_URLS) List<@Size(max = 512) @Pattern("^https?://[^/@ ]+/[^ ?#]+$") String> urls,
         @JsonPropertyDescription("Secret with the key token or password, and optionally username. All repositories then have to be on one host.") //
         @Nullable Reference secretRef,
-        @JsonPropertyDescription("Runs once for each open issue on which a person with write access has set this label. The task gets the issue in the parameter issue. It needs schedule, pullRequest and budget.tokens.") //
+        @JsonPropertyDescription("Runs once for each open issue on which a person with write access has set this label. The task gets the issue in the parameter issue. It needs schedule, pullRequest and a budget.") //
         @Size(min = 1, max = 50) @Pattern("^[^,]+$") @Nullable String issueLabel,
         @JsonPropertyDescription("How many of its tasks run at the same time. Default 4.") //
         @Min(1) @Max(100) @Nullable Integer parallelism,
