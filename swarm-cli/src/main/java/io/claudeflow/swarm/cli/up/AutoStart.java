@@ -87,9 +87,7 @@ public record AutoStart(CommandContext context, DataDirectory data) {
             var board = new Board(new Readiness(run.get().terms()), run.get().started());
             var wanted = new OpenWork(api).clusters().stream().map(AutoStart::place).toList();
             if (!silent(api, board).until(
-                    SwarmStartup.noting(
-                            () -> lifetime == Lifetime.FOR_READING ? board.readable(wanted) : board.ready(wanted),
-                            context.terminal(), board, wanted, System.nanoTime()),
+                    () -> lifetime == Lifetime.FOR_READING ? board.readable(wanted) : board.ready(wanted),
                     AWAKE_WITHIN)) {
                 // The command may be the one that shows the cause, or that removes it.
                 context.terminal().say("swarm: the swarm is not ready: " + String.join("; ", board.unready(wanted)));
