@@ -9,7 +9,6 @@ import io.claudeflow.swarm.cli.task.client.TaskEnd;
 import io.claudeflow.swarm.documents.book.StoreState;
 import io.claudeflow.swarm.documents.table.JsonCells;
 import io.claudeflow.swarm.documents.table.OutputTable;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.workspace.files.FileVersion;
@@ -34,9 +33,6 @@ import java.util.function.Supplier;
  */
 public record ItemResults(List<JsonNode> runs, Map<String, String> columns, boolean semicolons, boolean jsonAnswers,
         Map<String, String> typedRows, Map<String, JsonNode> schemas, Explode explode) {
-    /** Longer results do not fit the heap together. */
-    private static final long MAX_RESULT_BYTES = 64L << 20;
-
     /** For runs that have one row each, and no schema. */
     ItemResults(List<JsonNode> runs, Map<String, String> columns, boolean semicolons, boolean jsonAnswers) {
         this(runs, columns, semicolons, jsonAnswers, Map.of(), Map.of(), Explode.NONE);
@@ -116,7 +112,7 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         }
         var memory = memories.get();
         try {
-            completeResults(runs, memory, warnings);
+            StoredResults.complete(runs, memory::get, warnings);
             StoredSources.complete(runs, memory::get, warnings);
             return upload.isEmpty() ? plain : RunContents.read(memory, upload, plain::withData);
         } catch (IOException e) {
@@ -133,23 +129,6 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
             ((ObjectNode) run).put("message",
                     "the budget of the table is spent; to raise it, run 'swarm task retry "
                             + (message.contains("--max-cost") ? "--max-cost DOLLARS" : "--tokens N") + " TASK'");
-        }
-    }
-
-    private static void completeResults(List<JsonNode> runs, MemoryClient memory, Consumer<String> warnings)
-            throws InterruptedException {
-        long bytes = 0;
-        for (var run : runs) {
-            if (run.has("resultKey") && bytes < MAX_RESULT_BYTES) {
-                try {
-                    var whole = memory.get(run.path("resultKey").asText());
-                    bytes += whole.length;
-                    ((ObjectNode) run).put("result", new String(whole, StandardCharsets.UTF_8))
-                            .put("resultTruncated", false);
-                } catch (SwarmException e) {
-                    warnings.accept("the result of " + run.path("step").asText() + " is cut: " + e.getMessage());
-                }
-            }
         }
     }
 
