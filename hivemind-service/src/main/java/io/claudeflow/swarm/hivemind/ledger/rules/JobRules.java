@@ -4,9 +4,12 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Done;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies what the operator observes of Jobs. If the Job runs an agent, the agent reports success itself, and these reports can only say
@@ -38,7 +41,7 @@ final class JobRules {
             }
             case SUCCEEDED -> {
                 if (foreign) {
-                    var said = step.reported(report.exitCode(), state.wall());
+                    var said = withFlaw(step, report.reason()).reported(report.exitCode(), state.wall());
                     attempts.completed(task, said, report.message().isEmpty() ? null : report.message(), false, "");
                 }
             }
@@ -46,6 +49,13 @@ final class JobRules {
             case GONE -> attempts.lost(task, step, StepLifecycle.Why.of("PodGone", report.message()), true);
         }
         return new Done(state.seq());
+    }
+
+    private Step withFlaw(Step step, @Nullable String flaw) {
+        return flaw == null
+                ? step
+                : step.with(
+                        new StepOutput(step.begun(), state.seq(), List.of(), List.of(), flaw, "", List.of(), List.of()));
     }
 
     private void failed(Task task, Step step, LedgerCommand.JobReport report) {

@@ -80,7 +80,12 @@ public final class TaskOutputs {
         if (output != null || step.path().startsWith(StepKey.HEDGE)) {
             return output == null ? "" : output.resultFlaw();
         }
-        // Jobs without the agent, and agents of older releases, report only the result.
+        var observed = step.output();
+        if (task.spec().place() == StepPlace.FOREIGN_JOB && observed != null && observed.attempt() == step.begun()
+                && completed(step)) {
+            return observed.resultFlaw();
+        }
+        // For other Jobs without the agent, and from agents of older releases, only the result is reported.
         var outcome = task.outcome();
         var result = step.path().isEmpty() && step.begun() > 0 && outcome != null
                 ? Objects.toString(outcome.result(), "")

@@ -258,7 +258,18 @@ class WaitingAndJobsTest {
         report(3, JobPhase.STARTED, null, "");
         report(3, JobPhase.SUCCEEDED, 0, "42");
         assertEquals("42", outcome().result());
+        assertEquals(List.of(), ledger.state("t").output().warnings());
         assertEquals(3, ledger.state("t").attempts());
+    }
+
+    @Test
+    void aFlawInTheResultOfAForeignImageIsAWarningOfItsTask() {
+        submitted("t", spec(null, Resume.NEVER, StepPlace.FOREIGN_JOB));
+
+        ledger.apply(new LedgerCommand.JobReport(new StepKey("t", "", 1), JobPhase.SUCCEEDED, 0, "is missing", ""));
+
+        assertEquals(TaskPhase.COMPLETED, outcome().phase());
+        assertEquals(List.of("the result is missing"), ledger.state("t").output().warnings());
     }
 
     private String reasonOfRetry() {

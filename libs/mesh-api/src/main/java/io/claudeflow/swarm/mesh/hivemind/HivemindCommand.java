@@ -243,7 +243,8 @@ public sealed interface HivemindCommand {
      * ended.
      *
      * @param podUid  its pod, empty when there was none
-     * @param reason  a fixed word, for example OOMKilled, Evicted, ImagePullBackOff
+     * @param reason  a fixed word, for example OOMKilled, Evicted, ImagePullBackOff; for a successful foreign image, how the result differs from
+     *                what the script has produced, in words that continue "the result"
      * @param message a sentence; for a successful foreign image, the result
      */
     record JobReport(StepKey step, String podUid, JobPhase phase, @Nullable Integer exitCode, @Nullable String reason,

@@ -12,13 +12,13 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,11 +35,9 @@ final class JobLogs {
     private static final int TAIL_LINES = 1_000;
     private static final int MAX_LINE_CHARS = 16 << 10;
     private static final int TIMEOUT_MS = 10_000;
-    /** The limit of a termination message. */
-    private static final int MAX_RESULT_BYTES = 4_096;
-    private static final String LEFT_OUT = "[... the beginning of the log is left out ...]\n";
-    /** The kubelet sends this as the log, with the status 200, once the container has been removed. */
-    private static final String REMOVED = "unable to retrieve container logs for ";
+    /** The kubelet sends these errors as the log, with the status 200, for example once the container or its log has been removed. */
+    private static final Pattern KUBELET_ERROR = Pattern.compile("unable to retrieve container logs for "
+            + "|failed to (try resolving symlinks in path|(open|seek in|read|tail \\d+ lines of) log file) \"/");
 
     private final UnaryOperator<String> mask;
     private final MemoryGateway memory;
@@ -47,6 +45,7 @@ final class JobLogs {
     private final Set<String> failedNodes = new HashSet<>();
     private boolean memoryFailed;
 
+    /** @param mask throws SwarmException if the secrets are not known */
     JobLogs(UnaryOperator<String> mask, MemoryGateway memory, KubernetesClient client) {
         this.mask = mask;
         this.memory = memory;
@@ -75,29 +74,49 @@ final class JobLogs {
         }
     }
 
+    /** A script's output without its secrets, or else why it is withheld. */
+    String masked(String text) {
+        try {
+            return mask.apply(text);
+        } catch (SwarmException e) {
+            return "its output is withheld, because it cannot be masked: " + e.getMessage();
+        }
+    }
+
     /**
-     * The end of the log, as the result of a script without a termination message. The kubelet itself falls back to the log only if the
-     * script has failed. Empty: the log cannot be read now. Blocks.
+     * The result of a script that has succeeded: its termination message, or else the end of its log. The kubelet itself falls back to the log
+     * only if the script has failed. Empty: the log cannot be read now. Blocks.
      */
-    Optional<String> result(Pod pod) {
+    Optional<JobResult> result(Pod pod, String message) {
+        try {
+            return message.isEmpty()
+                    ? endOfLog(pod)
+                    : Optional.of(JobResult.ofMessage(message, mask.apply(message), pod));
+        } catch (SwarmException e) {
+            return Optional.of(new JobResult("", "is withheld, because it cannot be masked: " + e.getMessage()));
+        }
+    }
+
+    private Optional<JobResult> endOfLog(Pod pod) {
         if (failedNodes.contains(pod.getSpec().getNodeName())) {
             return Optional.empty();
         }
         try {
             // Each line has at least its line end, so these lines fill a result.
-            var text = fetch(pod, "&tailLines=" + 2 * MAX_RESULT_BYTES);
+            var text = fetch(pod, "&tailLines=" + 2 * JobResult.MAX_BYTES);
             boolean longLines = text != null && isCut(text);
             if (longLines) {
                 text = fetch(pod, "&tailLines=1");
                 if (text != null && isCut(text)) {
-                    return Optional.of("[... the log is left out, because its last line has more than "
-                            + (MAX_READ_BYTES >> 20) + " MiB ...]");
+                    return Optional.of(JobResult.cut("[... the log is left out, because its last line has more than "
+                            + (MAX_READ_BYTES >> 20) + " MiB ...]"));
                 }
             }
             // It is masked first, because a secret that has been cut would not be recognised.
-            return text == null || text.startsWith(REMOVED)
+            return text == null || KUBELET_ERROR.matcher(text).lookingAt()
                     ? Optional.empty()
-                    : Optional.of(end((longLines ? LEFT_OUT : "") + HeadAndTail.withoutLineEnd(mask.apply(text))));
+                    : Optional.of(JobResult
+                            .ofLog((longLines ? JobResult.LEFT_OUT : "") + HeadAndTail.withoutLineEnd(mask.apply(text))));
         } catch (KubernetesClientException e) {
             noteFailure(pod, e);
             LOG.atInfo()
@@ -106,20 +125,6 @@ final class JobLogs {
                     .log("the log with the result of a Job was not read");
             return Optional.empty();
         }
-    }
-
-    /** The last lines that fit into a result, or the end of the last line if that alone is too long. */
-    private static String end(String text) {
-        var bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length <= MAX_RESULT_BYTES) {
-            return text;
-        }
-        int from = bytes.length - MAX_RESULT_BYTES + LEFT_OUT.length();
-        while ((bytes[from] & 0xC0) == 0x80) {
-            from++;
-        }
-        var end = new String(bytes, from, bytes.length - from, StandardCharsets.UTF_8);
-        return LEFT_OUT + end.substring(end.stripTrailing().indexOf('\n') + 1);
     }
 
     /** A status of 4xx concerns only this pod. */
@@ -151,10 +156,10 @@ final class JobLogs {
             buffer.add(List.of("swarm: the log is too long, so only its last " + TAIL_LINES + " lines were saved"));
             text = fetch(pod, "&tailLines=" + TAIL_LINES);
         }
-        if (text == null || text.startsWith(REMOVED)) {
+        if (text == null || KUBELET_ERROR.matcher(text).lookingAt()) {
             return null;
         }
-        mask.apply(text).lines().forEach(line -> buffer.add(pieces(line)));
+        masked(text).lines().forEach(line -> buffer.add(pieces(line)));
         return buffer.snapshot(new JobPod(pod).ended() && !isCut(text));
     }
 

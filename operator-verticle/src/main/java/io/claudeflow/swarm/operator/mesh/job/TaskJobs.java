@@ -2,7 +2,6 @@ package io.claudeflow.swarm.operator.mesh.job;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
@@ -114,10 +113,10 @@ public final class TaskJobs {
                 case JobStep.Report report when !due(report) -> {
                     // The ledger has it already, or is not ready for it.
                 }
-                case JobStep.Report report when report.phase() == JobPhase.SUCCEEDED && report.message().isEmpty() ->
-                    failure = tellLog(task, report, pods, logs, now).orElse(failure);
+                case JobStep.Report report when report.phase() == JobPhase.SUCCEEDED ->
+                    failure = tellResult(task, report, pods, logs, now).orElse(failure);
                 case JobStep.Report report ->
-                    tell(report, foreign ? masked(report.message(), task, client) : report.message());
+                    tell(report, report.reason(), foreign ? logs.masked(report.message()) : report.message());
             }
         }
         return Optional.ofNullable(failure);
@@ -195,45 +194,40 @@ public final class TaskJobs {
 
     /** An image without the agent has nobody who masks its result and its log. */
     private static String masked(String text, SwarmTask task, KubernetesClient client) {
-        try {
-            return text.isEmpty()
-                    ? text
-                    : new SecretMask(VariableReader.read(task, client).secrets()).on(text);
-        } catch (SwarmException e) {
-            return "its output is withheld, because it cannot be masked: " + e.getMessage();
-        }
+        return text.isEmpty() ? text : new SecretMask(VariableReader.read(task, client).secrets()).on(text);
     }
 
     private boolean due(JobStep.Report report) {
         return parts.gate().open() && !reported.getOrDefault(report.step().taskUid(), Set.of()).contains(report);
     }
 
-    /** Reports a success with the end of the log as its result. Returns why that has to wait, or empty. */
-    private Optional<String> tellLog(SwarmTask task, JobStep.Report report, List<Pod> pods, JobLogs logs, Instant now) {
+    /** Reports a success with its result. Returns why that has to wait, or empty. */
+    private Optional<String> tellResult(SwarmTask task, JobStep.Report report, List<Pod> pods, JobLogs logs,
+            Instant now) {
         var pod = pods.stream()
                 .filter(one -> one.getMetadata().getUid().equals(report.podUid()))
                 .findAny()
                 .orElseThrow();
-        var result = logs.result(pod);
-        if (result.isEmpty()) {
-            var problem = "the script has succeeded, but its result is the end of the log of pod "
-                    + pod.getMetadata().getName() + ", which cannot be read";
+        var read = logs.result(pod, report.message());
+        if (read.isEmpty()) {
             if (new JobPod(pod).finished().filter(end -> now.isBefore(end.plus(LOG_TIMEOUT))).isPresent()) {
-                return Optional.of(problem + " yet");
+                return Optional.of("the script has succeeded, but its result is the end of the log of pod "
+                        + pod.getMetadata().getName() + ", which cannot be read yet");
             }
             parts.eventRecorder()
-                    .warning(task, "ResultNotRead", problem + ", so it has no result; check that 'kubectl logs' works"
-                            + " for that node, or write the result to /dev/termination-log");
+                    .warning(task, "ResultNotRead",
+                            "pod " + pod.getMetadata().getName() + ": the result " + JobResult.NOT_READ.flaw());
         }
-        tell(report, result.orElse(""));
+        var result = read.orElse(JobResult.NOT_READ);
+        tell(report, result.flaw(), result.text());
         return Optional.empty();
     }
 
-    private void tell(JobStep.Report report, String message) {
+    private void tell(JobStep.Report report, @Nullable String reason, String message) {
         var uid = report.step().taskUid();
         parts.hivemind()
                 .ask(CommandTrigger.JOB_SEEN, new JobReport(report.step(), report.podUid(), report.phase(),
-                        report.exitCode(), report.reason(), message), TraceContext.ofUid(uid));
+                        report.exitCode(), reason, message), TraceContext.ofUid(uid));
         reported.computeIfAbsent(uid, _ -> ConcurrentHashMap.newKeySet()).add(report);
     }
 

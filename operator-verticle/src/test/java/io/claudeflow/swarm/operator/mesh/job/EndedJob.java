@@ -73,10 +73,10 @@ final class EndedJob implements AutoCloseable {
     }
 
     /** What the ledger was told. */
-    List<String> results() {
+    List<JobResult> results() {
         return swarm.ledger.received(HivemindCommand.JobReport.class)
                 .stream()
-                .map(HivemindCommand.JobReport::message)
+                .map(report -> new JobResult(report.message(), report.reason()))
                 .toList();
     }
 

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -18,6 +21,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +47,7 @@ class JobLogsTest {
         return new MemoryReply.Result("");
     }, client);
     private volatile String log = "";
+    private volatile Charset charset = StandardCharsets.UTF_8;
 
     JobLogsTest() throws IOException {
         server.createContext("/", this::answer);
@@ -61,10 +66,9 @@ class JobLogsTest {
         asked.add(pod);
         var query = Stream.of(exchange.getRequestURI().getQuery().split("&"))
                 .collect(Collectors.toMap(pair -> pair.split("=")[0], pair -> pair.split("=")[1]));
-        var lines = log.lines().toList();
+        var lines = List.of(log.split("(?<=\n)"));
         int tail = Math.min(lines.size(), Integer.parseInt(query.getOrDefault("tailLines", "2147483647")));
-        var bytes = (String.join("\n", lines.subList(lines.size() - tail, lines.size())) + "\n")
-                .getBytes(StandardCharsets.UTF_8);
+        var bytes = String.join("", lines.subList(lines.size() - tail, lines.size())).getBytes(charset);
         int length = Math.min(bytes.length, Integer.parseInt(query.get("limitBytes")));
         try (exchange) {
             exchange.sendResponseHeaders(pod.startsWith("away") ? 500 : pod.startsWith("bad") ? 400 : 200, length);
@@ -81,6 +85,9 @@ class JobLogsTest {
                 .endMetadata()
                 .withNewSpec()
                 .withNodeName(node)
+                .addNewContainer()
+                .withName(Labels.JOB)
+                .endContainer()
                 .endSpec()
                 .withNewStatus()
                 .addNewContainerStatus()
@@ -93,6 +100,14 @@ class JobLogsTest {
                 .endContainerStatus()
                 .endStatus()
                 .build();
+    }
+
+    private JobResult result() {
+        return logs.result(pod("a", "one"), "").orElseThrow();
+    }
+
+    private static void assertFlaw(String start, JobResult result) {
+        assertTrue(String.valueOf(result.flaw()).startsWith(start), result.flaw());
     }
 
     @Test
@@ -118,16 +133,66 @@ class JobLogsTest {
     void aShortLogIsTheResult() {
         log = "the secret\nresult";
 
-        assertEquals(Optional.of("the ***\nresult"), logs.result(pod("a", "one")));
+        assertEquals(new JobResult("the ***\nresult", null), result());
+    }
+
+    @Test
+    void aLogLosesOnlyItsLastLineEnd() {
+        for (var text : List.of("", "null", "{\"a\": 1}", "---\na: 1", " 1%\r100%", "a\r\nb", "a\0b", "a\n", "€")) {
+            for (var end : List.of("\n", "\r\n")) {
+                log = text + end;
+                assertEquals(new JobResult(text, null), result());
+            }
+        }
+        log = "";
+        assertEquals(new JobResult("", null), result());
+    }
+
+    @Test
+    void bytesThatAreNoTextAreAFlaw() {
+        charset = StandardCharsets.ISO_8859_1;
+        log = "Köln\n";
+
+        assertEquals("K\uFFFDln", result().text());
+        assertFlaw("has bytes that are not UTF-8 text", result());
+    }
+
+    @Test
+    void theContainersOfAPodShareTheRoomForTerminationMessages() {
+        var message = "x".repeat(3_072);
+        var crowded = pod("a", "one").edit()
+                .editSpec()
+                .addToInitContainers(new Container(), new Container(), new Container())
+                .endSpec()
+                .build();
+
+        assertEquals(Optional.of(new JobResult(message, null)), logs.result(pod("a", "one"), message));
+        assertFlaw("is cut to the 3072 bytes", logs.result(crowded, message).orElseThrow());
+        assertFlaw("is cut to the 4096 bytes", logs.result(pod("a", "one"), "secret" + "x".repeat(4_090)).orElseThrow());
+    }
+
+    @Test
+    void aResultThatCannotBeMaskedIsWithheldAsAFlaw() {
+        log = "the secret";
+        var withoutSecrets = new JobLogs(_ -> {
+            throw new SwarmException(ErrorCode.INVALID, "there is no Secret");
+        }, _ -> new MemoryReply.Result(""), client);
+
+        for (var message : List.of("", "the secret")) {
+            assertEquals(
+                    Optional.of(new JobResult("", "is withheld, because it cannot be masked: there is no Secret")),
+                    withoutSecrets.result(pod("a", "one"), message));
+        }
     }
 
     @Test
     void aLongLogGivesItsLastWholeLinesAndSaysSo() {
         log = "a line\n".repeat(100_000) + "result";
 
-        var result = logs.result(pod("a", "one")).orElseThrow();
+        var result = result().text();
 
         assertEquals("[... the beginning of the log is left out ...]\n" + "a line\n".repeat(577) + "result", result);
+        assertFlaw("is cut", result());
     }
 
     @Test
@@ -135,7 +200,7 @@ class JobLogsTest {
         for (int shift = 0; shift < 9; shift++) {
             log = "€secret".repeat(2_000) + "x".repeat(shift);
 
-            var result = logs.result(pod("a", "one")).orElseThrow();
+            var result = result().text();
 
             assertTrue(result.lines().toList().getLast().matches("[€*]{2000,}x*"), result);
             assertTrue(result.getBytes(StandardCharsets.UTF_8).length <= 4_096);
@@ -146,18 +211,22 @@ class JobLogsTest {
     void theResultIsFoundBehindLinesThatExceedTheLimitOfARequest() {
         log = ("x".repeat(1 << 20) + "\n").repeat(13) + "result";
 
-        assertTrue(logs.result(pod("a", "one")).orElseThrow().endsWith("left out ...]\nresult"));
+        assertTrue(result().text().endsWith("left out ...]\nresult"));
+        assertFlaw("is cut", result());
 
         log = "x".repeat(13 << 20);
-        assertTrue(logs.result(pod("a", "one")).orElseThrow().contains("its last line has more than 12 MiB"));
+        assertTrue(result().text().contains("its last line has more than 12 MiB"));
     }
 
     @Test
     void theKubeletsComplaintIsNoResult() {
-        log = "unable to retrieve container logs for containerd://0123";
-
-        assertEquals(Optional.empty(), logs.result(pod("a", "one")));
-        assertEquals(Optional.empty(), logs.result(pod("away", "one")));
+        for (var complaint : List.of("unable to retrieve container logs for containerd://0123",
+                "failed to try resolving symlinks in path \"/var/log/pods/a/job/0.log\": no such file or directory",
+                "failed to open log file \"/var/log/pods/a/job/0.log\": too many open files")) {
+            log = complaint;
+            assertEquals(Optional.empty(), logs.result(pod("a", "one"), ""));
+        }
+        assertEquals(Optional.empty(), logs.result(pod("away", "one"), ""));
     }
 
     @Test
@@ -170,7 +239,7 @@ class JobLogsTest {
             assertEquals(Optional.empty(), job.reconcile(client, Duration.ZERO));
             assertEquals(Optional.empty(), job.reconcile(client, Duration.ZERO));
 
-            assertEquals(List.of("result"), job.results());
+            assertEquals(List.of(new JobResult("result", null)), job.results());
             assertEquals(2, asked.size());
         }
     }
@@ -182,7 +251,7 @@ class JobLogsTest {
 
             assertEquals(Optional.empty(), job.reconcile(client, Duration.ofMinutes(1)));
 
-            assertEquals(List.of(""), job.results());
+            assertEquals(List.of(JobResult.NOT_READ), job.results());
             await().until(() -> job.eventReasons().contains("ResultNotRead"));
         }
     }
@@ -192,7 +261,7 @@ class JobLogsTest {
         try (var job = new EndedJob("42")) {
             assertEquals(Optional.empty(), job.reconcile(client, Duration.ZERO));
 
-            assertEquals(List.of("42"), job.results());
+            assertEquals(List.of(new JobResult("42", null)), job.results());
             assertEquals(List.of(), asked);
         }
     }
