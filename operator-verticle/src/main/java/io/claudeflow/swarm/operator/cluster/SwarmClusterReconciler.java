@@ -222,7 +222,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
         }
         pauses.end(uid);
         if (awaitsPods(held, after, cache) || claims.pending(held)) {
-            return control.rescheduleAfter(polls.next(uid));
+            return control.rescheduleAfter(polls.next(uid, clock.instant()));
         }
         polls.end(uid);
         return control.rescheduleAfter(MonitoringSync.interval(clusters.size()));
