@@ -69,15 +69,16 @@ public abstract class UnresolvedReconciler<T extends CustomResource<?, S>, S> im
             sources.add(own.source(context));
         }
         var primaries = context.getPrimaryCache();
-        sources.add(clusters.triggering(cluster -> neighbours(primaries, cluster)));
+        sources.add(clusters.triggering(cluster -> dependents(primaries, ClusterIdentity.of(cluster))));
         return sources;
     }
 
     /** The index may lack a resource that is being updated, but its update reconciles that one anyway. */
-    private static <T extends CustomResource<?, ?>> Set<ResourceID> neighbours(IndexerResourceCache<T> primaries,
-            SwarmCluster cluster) {
-        return primaries.byIndex(Cache.NAMESPACE_INDEX, cluster.getMetadata().getNamespace())
+    private Set<ResourceID> dependents(IndexerResourceCache<T> primaries, ClusterIdentity cluster) {
+        return primaries.byIndex(Cache.NAMESPACE_INDEX, cluster.namespace())
                 .stream()
+                .filter(resource -> ClusterResolution.dependsOn(kind.clusterRef(resource), kind.boundUid(resource),
+                        cluster))
                 .map(ResourceID::fromResource)
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -63,6 +63,11 @@ public sealed interface ClusterResolution {
         };
     }
 
+    /** Whether a change of that cluster can change the result of {@link #of}. */
+    static boolean dependsOn(@Nullable String clusterRef, @Nullable String boundUid, ClusterIdentity cluster) {
+        return clusterRef == null || clusterRef.equals(cluster.name()) || cluster.uid().equals(boundUid);
+    }
+
     /** Condition ClusterResolved while no cluster has taken the resource. */
     static ConditionState unresolved(ClusterResolution resolution) {
         return switch (resolution) {

@@ -1,8 +1,11 @@
 package io.claudeflow.swarm.operator.shared.reference;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +40,19 @@ class ClusterResolutionTest {
         assertInstanceOf(ClusterResolution.NoCluster.class, ClusterResolution.of(null, null, List.of()));
         assertInstanceOf(ClusterResolution.NoCluster.class, ClusterResolution.of("x", null, List.of(A)));
         assertInstanceOf(ClusterResolution.NoCluster.class, ClusterResolution.of("c", null, List.of(ENDING)));
+    }
+
+    @Test
+    void aClusterConcernsOnlyTheResourcesWhoseResolutionItCanChange() {
+        for (var named : Arrays.asList(null, "a", "b")) {
+            for (var bound : Arrays.asList(null, "uid-a", "uid-b")) {
+                boolean changes = !ClusterResolution.of(named, bound, List.of(A))
+                        .equals(ClusterResolution.of(named, bound, List.of(A, B)));
+                assertTrue(!changes || ClusterResolution.dependsOn(named, bound, B), named + " " + bound);
+            }
+        }
+        assertFalse(ClusterResolution.dependsOn("a", "uid-a", B));
+        assertTrue(ClusterResolution.dependsOn("b", "uid-former", B), "it has replaced a cluster of that name");
     }
 
     @Test
