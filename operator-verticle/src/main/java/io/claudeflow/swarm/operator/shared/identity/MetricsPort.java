@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.shared.identity;
 
+import io.claudeflow.swarm.api.v1alpha1.cluster.NetworkSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
@@ -27,6 +28,9 @@ public record MetricsPort(int number) {
                     MeshPorts.MEMORY, MeshPorts.NEURAL, MeshPorts.AUTOSCALER, MeshPorts.TCP_BRIDGE,
                     MeshPorts.ETCD_PEER), Stream.of(MemoryBackend.values()).map(MemoryBackend::port))
             .collect(Collectors.toUnmodifiableSet());
+    /** The proxies listen on these in the pod's own network, also in Istio's ambient mode. */
+    private static final Set<Integer> OF_ISTIO = Set.of(15_000, 15_001, 15_006, 15_008, 15_020, 15_021, 15_053, 15_090);
+    private static final Set<Integer> OF_LINKERD = Set.of(4_140, 4_143, 4_190, 4_191);
 
     /** The port of the spec; the default if that one has a {@link #problem}, because no pod would start. */
     public static MetricsPort of(SwarmClusterSpec spec) {
@@ -36,11 +40,21 @@ public record MetricsPort(int number) {
     /** Why the port of the spec cannot be used. */
     public static Optional<String> problem(SwarmClusterSpec spec) {
         int port = asked(spec);
-        return port >= FIRST_UNPRIVILEGED && !TAKEN.contains(port)
-                ? Optional.empty()
-                : Optional.of("spec.monitoring.metricsPort: " + port
-                        + (TAKEN.contains(port) ? " is a port of the swarm's services" : " is below 1024")
-                        + ", so the pods use " + DEFAULT.number + "; choose another one.");
+        return objection(port, spec).map(reason -> "spec.monitoring.metricsPort: " + port + " is " + reason
+                + ", so the pods use " + DEFAULT.number + "; choose another one.");
+    }
+
+    private static Optional<String> objection(int port, SwarmClusterSpec spec) {
+        if (TAKEN.contains(port)) {
+            return Optional.of("a port of the swarm's services");
+        }
+        if (port < FIRST_UNPRIVILEGED) {
+            return Optional.of("below 1024");
+        }
+        return Optional.ofNullable(spec.network())
+                .map(NetworkSpec::serviceMesh)
+                .filter(mesh -> (mesh == NetworkSpec.ServiceMesh.LINKERD ? OF_LINKERD : OF_ISTIO).contains(port))
+                .map(_ -> "a port of the service mesh's proxy");
     }
 
     private static int asked(SwarmClusterSpec spec) {

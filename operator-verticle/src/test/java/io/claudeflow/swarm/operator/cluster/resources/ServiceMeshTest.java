@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.cluster.resources.SwarmNetwork.Endpoint;
+import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -283,6 +286,20 @@ class ServiceMeshTest {
 
     private static boolean has(JsonNode list, String text) {
         return list.valueStream().anyMatch(entry -> entry.asText().equals(text));
+    }
+
+    /** The pods could not listen on it, and the policies would open the mesh's tunnel to every reader of metrics. */
+    @ParameterizedTest
+    @CsvSource({"istio, 15020", "istio-ambient, 15008", "linkerd, 4143"})
+    void aPortOfTheProxyIsRefusedForMetrics(String mesh, int port) {
+        var monitoring = "monitoring: {enabled: true, metricsPort: " + port + "}";
+        var plain = KubernetesClients.JSON.unmarshal(monitoring, SwarmClusterSpec.class);
+        var meshed = KubernetesClients.JSON.unmarshal(monitoring + "\nnetwork: {serviceMesh: " + mesh + "}",
+                SwarmClusterSpec.class);
+
+        assertEquals(port, MetricsPort.of(plain).number());
+        assertEquals(MetricsPort.DEFAULT, MetricsPort.of(meshed));
+        assertTrue(MetricsPort.problem(meshed).orElseThrow().contains(port + " is a port of the service mesh's proxy"));
     }
 
     @Test
