@@ -28,6 +28,8 @@ AGENTS = 3
 REST_SECONDS = 2 if os.environ.get("SHORT") else 60
 # Each size gets as many reconciliations, so that the compiler and the collector have the same share in them.
 RECONCILIATIONS = 20 if os.environ.get("SHORT") else 2000
+# The same swarms are changed at each size, because a reconciliation does more work if the swarm's last one is over 30 seconds ago.
+CHANGED_SWARMS = 50
 MAX_GROWTH = 1.3
 
 
@@ -107,7 +109,7 @@ def swarms(count: int) -> dict[str, float]:
         cluster.add_nodes(["a", "b", "c"])
         wait_until("all pods run", lambda: cluster.running_pods() == 4 * count, pause=5)
         report_rest(cluster, operator, "swarms", count)
-        for_one = {"to create": (until_then - started) / count, "to reconcile": reconciliation_seconds(cluster, operator, names)}
+        for_one = {"to create": (until_then - started) / count, "to reconcile": reconciliation_seconds(cluster, operator, names[:CHANGED_SWARMS])}
         for work, seconds in for_one.items():
             report("swarms", count, f"processor {work} one swarm", 1000 * seconds, "ms")
     with fake_cluster() as cluster:
