@@ -42,6 +42,24 @@ class LikelySecretsTest {
             got «3f786850e387550fdab836ed7e6dc881de23001b» from the vault
             POST «/services/T01/B02/q7Zk2LmX9pRt4VbN8cYw3HdS» failed
             -----BEGIN RSA PRIV~ATE KEY-----«<N>MIIE<N>abc=<N>»-----END RSA PRIVATE KEY-----
+            -----BEGIN RSA PRIV~ATE KEY-----«<N>web-1 Proc-Type: 4,ENCRYPTED<N>web-1 MIIE<N>web-1 »-----END RSA PRIVATE KEY-----
+            -----BEGIN OPENSSH PRIV~ATE KEY-----«<N>b3BlbnNzaC1rZXktdjEAAAAA<N>AAAAAAAAAAAAAAAAAAAA»<N>The rest is cut.
+            Server=db;User Id=sa;Pwd=«lovelace»
+            <password>«lovelace»</password>
+            - name: DB_PASSWORD<N>  value: «lovelace»
+            {"name":"API_KEY","value":"«lovelace»"}
+            {"auths":{"r":{"auth":"«YTpi»"}}}
+            machine example.com login ada password «lovelace»
+            redis-cli -h db -a «lovelace» ping
+            keytool -storepass «lovelace» -list
+            openssl pkcs12 -passin pass:«lovelace»
+            CREATE USER ada WITH PASSWORD '«lovelace»';
+            aws configure set aws_secret_access_key «lovelace»
+            `+ echo «lovelace» | docker login -u ada --password-stdin`
+            signingKey=«lovelace»
+            > Cookie: «theme=dark; session=lovelace»
+            GET /map?key=«lovelace»
+            the commit was pushed with «q7Zk2LmX9pRt4VbN8cYw3HdS»
             """)
     void aSecretIsMasked(String line) {
         var text = line.replace("~", "").replace("<N>", "\n");
@@ -57,7 +75,14 @@ class LikelySecretsTest {
         "at com.acme.Utf8ParserTest.testParsesUtf8Header2ValuesInAList(Utf8ParserTest.java:12)",
         "/home/runner/work/_temp/0b1c2d3e-4f5a-6b7c-8d9e-0f1a2b3c4d5e.sh: line 1: npm_config_user_agent",
         "src/main/java/com/acme/S3Client2Test.java", "target/x86_64-unknown-linux-gnu/release",
-        "checksum mismatch: got 3f786850e387550fdab836ed7e6dc881de23001b", "wanted sha512-q7Zk2LmX9pRt4VbN8cYw3HdS=="})
+        "checksum mismatch: got 3f786850e387550fdab836ed7e6dc881de23001b", "wanted sha512-q7Zk2LmX9pRt4VbN8cYw3HdS==",
+        "Expected sha256 3f786850e387550fdab836ed7e6dc881de23001b\n  Got 4f786850e387550fdab836ed7e6dc881de23001b",
+        "go.sum: h1:q7Zk2LmX9pRt4VbN8cYw3HdSq7Zk2LmX9pRt4VbN8cY=",
+        "Unable to resolve actions/checkout@3f786850e387550fdab836ed7e6dc881de23001b",
+        "fatal: reference is not a tree: 3f786850e387550fdab836ed7e6dc881de23001b",
+        "commit_sha: 3f786850e387550fdab836ed7e6dc881de23001b", "> Task :credentials:projectHealth FAILED",
+        "test_reset_password: FAILED", "src/auth/token:12:3", "Type '{ token: number; }' is wrong",
+        "login(password=password, api_key=settings.api_key)", "peer jsonwebtoken: ^9.0.0"})
     void theCauseOfAFailureStays(String line) {
         assertEquals(line, secrets.on(line));
     }
@@ -81,7 +106,7 @@ class LikelySecretsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a", "A_", "token", "token=\"", "://", "login ", "PRIVATE KEY-----", "eyJaaaaaaaa-", " "})
+    @ValueSource(strings = {"a", "A_", "token", "token=\"", "://", "login ", "BEGIN PRIVATE KEY-----", "set ", "echo ", "eyJaaaaaaaa-", " "})
     void aHugeLineOfOneKindIsRead(String part) {
         assertTrue(secrets.on(part.repeat(200_000 / part.length()) + "\nthe end").endsWith("\nthe end"));
     }
