@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.text.CauseLines;
 import io.claudeflow.swarm.kit.text.LikelySecrets;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.text.TerminalText;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,8 +24,14 @@ import java.util.stream.IntStream;
  */
 final class LogExcerpt {
     private static final String SCRIPT_END = "[the job's script has ended]";
-    /** What follows a step that has failed: on GitHub and with Gitea's newer runners, with its older ones, and on GitLab. */
-    private static final List<String> FAILURE_MARKS = List.of("##[error]", "Failure - Main ", SCRIPT_END);
+    /** What follows a step that has failed: on GitHub and with Gitea's newer runners, with its older ones, with Forgejo's, and on GitLab. */
+    private static final List<String> FAILURE_MARKS = List.of("##[error]", "Failure - Main ", "[runner]: exitcode '",
+            SCRIPT_END);
+    /** Such a line names a test or a task that has failed, and the next lines say why. */
+    private static final Pattern FAILED = Pattern.compile("\\bFAIL(?:ED)?\\b|^\\s*(?:not ok |● |Fatal |panic: )|panicked at");
+    private static final int REASON_LINES = 6;
+    private static final Pattern PASSED = Pattern.compile(
+            "^\\s*(?:ok\\s|\\?\\s|=== RUN|[✓✔])|\\bPASS(?:ED)?\\b|(?:\\.\\.\\. ok|FROM-CACHE|NO-SOURCE|UP-TO-DATE|SKIPPED)$");
     private static final Pattern SCRIPT_SECTION_END = Pattern.compile("section_end:\\d+:(?:step|build)_script\\r?");
     private static final Pattern SECTION = Pattern.compile("section_(?:start|end):\\d+:[^\\r\\n]{1,200}\\r");
     private static final String TIME = "\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,20}Z ";
@@ -80,14 +87,20 @@ final class LogExcerpt {
         var shapes = lines.stream().map(line -> NUMBER.matcher(line).replaceAll("0")).toList();
         var alike = new HashMap<String, Integer>();
         shapes.forEach(shape -> alike.merge(shape, 1, Integer::sum));
-        IntPredicate unusual = index -> alike.getOrDefault(shapes.get(index), 0) <= MAX_ALIKE;
+        IntPredicate unusual = index -> alike.getOrDefault(shapes.get(index), 0) <= MAX_ALIKE
+                && !PASSED.matcher(lines.get(index)).find();
+        var reasons = new BitSet();
+        IntStream.rangeClosed(0, last)
+                .filter(index -> FAILED.matcher(lines.get(index)).find())
+                .forEach(index -> reasons.set(index, index + REASON_LINES + 1));
         var causes = new HashSet<>(CauseLines.of(lines.subList(0, last + 1), CAUSE_LINES));
 
         int eighth = room / 8;
-        takeUpTo(end, eighth, _ -> true);
+        takeUpTo(end, eighth / 2, _ -> true);
         takeUpTo(last, eighth, _ -> true);
         takeUpTo(first, 2 * eighth, unusual);
         takeUpTo(last, 2 * eighth, index -> causes.remove(lines.get(index)));
+        takeUpTo(last, 2 * eighth, index -> reasons.get(index) && unusual.test(index));
         takeUpTo(last, room, unusual);
         takeUpTo(end, room, unusual);
         takeUpTo(last, room, _ -> true);

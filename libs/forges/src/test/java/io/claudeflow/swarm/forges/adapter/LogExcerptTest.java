@@ -63,7 +63,7 @@ class LogExcerptTest {
 
     @ParameterizedTest
     @CsvSource({"'##[error]Process completed with exit code 1.', 500", "'  ❌  Failure - Main make', 500",
-        "'section_end:1:step_script\r\033[0K', 500", "'##[error]Process completed with exit code 1.', 100000",
+        "[runner]: exitcode '1': failure, 500", "'section_end:1:step_script\r\033[0K', 500", "'##[error]Process completed with exit code 1.', 100000",
         "'section_end:1:step_script\r\033[0K', 100000"})
     void theLinesBeforeTheFailureStayHoweverLongTheCleanUpIs(String mark, int cleanUp) {
         var log = read(chatter(50_000), CAUSE + "\n" + mark + "\n", chatter(cleanUp), "the last line");
@@ -82,6 +82,14 @@ class LogExcerptTest {
         assertTrue(read("a.c:1: error: " + CAUSE + "\n", chatter(5_000), mark).text().contains(CAUSE));
         assertTrue(read(chatter(500), CAUSE + "\n", mark, chatter(500), mark).text().contains(CAUSE));
         assertTrue(read(mark, chatter(500), CAUSE + "\n", mark, chatter(500)).text().contains(CAUSE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--- FAIL: TestCart (5.19s)", "• [FAILED] [1.014 seconds]", "  ● cart › adds a line"})
+    void theReasonBelowAFailedTestStaysIfManyOthersFollow(String failed) {
+        var log = read(chatter(500), failed + "\n    cart_test.go:47\n    " + CAUSE + "\n", chatter(300),
+                chatter(400).replaceAll("(?m)^", "ok  "), "##[error]Process completed with exit code 1.\n");
+        assertTrue(log.text().contains(failed) && log.text().contains(CAUSE), log.text());
     }
 
     @ParameterizedTest
