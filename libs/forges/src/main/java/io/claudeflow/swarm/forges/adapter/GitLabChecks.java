@@ -7,11 +7,13 @@ import io.claudeflow.swarm.forges.Reviews.Checks;
 import io.claudeflow.swarm.forges.Reviews.FailedCheck;
 import io.claudeflow.swarm.forges.Reviews.Pull;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reads what has failed for the tip of a merge request on GitLab. The statuses of a commit are the jobs of its pipelines, the jobs that trigger other
@@ -43,14 +45,14 @@ final class GitLabChecks {
                     .ifPresentOrElse(statuses::addAll, () -> warnings.add(HIDDEN));
         }
         var failed = new ArrayList<FailedCheck>();
-        for (var status : RestReviews.newestByName(statuses, "name").toList()) {
+        // A monorepo may have more pipelines than are read, so those that are known to have failed come first.
+        var newest = RestReviews.newestByName(statuses, "name")
+                .sorted(Comparator.comparing(status -> !hasFailed(status) && !hasFailedChild(status)))
+                .toList();
+        for (var status : newest) {
             long id = status.path("id").asLong();
             var pipeline = pipeline(status.path("pipeline_id").asLong());
-            var inChild = pipeline.triggers()
-                    .stream()
-                    .filter(trigger -> trigger.path("id").asLong() == id)
-                    .flatMap(trigger -> inChild(trigger, text(status, "/name")).stream())
-                    .toList();
+            var inChild = trigger(status).flatMap(trigger -> inChild(trigger, text(status, "/name")).stream()).toList();
             failed.addAll(inChild);
             if (inChild.isEmpty() && hasFailed(status)) {
                 boolean isJob = pipeline.failedJobs().stream().anyMatch(job -> job.path("id").asLong() == id);
@@ -58,7 +60,19 @@ final class GitLabChecks {
                         isJob ? id : 0));
             }
         }
+        failed.sort(Comparator.comparing(FailedCheck::name));
         return new Checks(List.copyOf(failed), List.copyOf(warnings));
+    }
+
+    /** Empty unless the status is that of a job which triggers a pipeline. */
+    private Stream<JsonNode> trigger(JsonNode status) {
+        return pipeline(status.path("pipeline_id").asLong()).triggers()
+                .stream()
+                .filter(trigger -> trigger.path("id").asLong() == status.path("id").asLong());
+    }
+
+    private boolean hasFailedChild(JsonNode status) {
+        return trigger(status).anyMatch(trigger -> hasFailed(trigger.path("downstream_pipeline")));
     }
 
     /** A pipeline for merged results runs on a commit of its own. It stays the newest one until the next push has its pipeline. */

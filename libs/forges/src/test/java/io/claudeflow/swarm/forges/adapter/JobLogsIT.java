@@ -216,6 +216,20 @@ class JobLogsIT {
                     "passes / deeper / build: the log of job 8", "waits / test: the log of job 4"), failed());
         }
 
+        @ParameterizedTest
+        @ValueSource(ints = {5, 50, 60})
+        void theFailedOneOfManyPipelinesIsReadAlsoIfNotAllAre(int pipelines) {
+            for (int child = 1; child < pipelines; child++) {
+                trigger(1, "service-" + (100 + child), 100 + child).passed = true;
+            }
+            jobs.add(pull.tip(), 99 + pipelines, "test");
+
+            var checks = reviews.failedChecks(pull);
+
+            assertEquals(List.of((long) pipelines), checks.failed().stream().map(Reviews.FailedCheck::job).toList());
+            assertEquals(pipelines > 50 ? 1 : 0, checks.warnings().size());
+        }
+
         @Test
         void aPipelineForMergedResultsCountsOnlyIfItHasTheTip() {
             jobs.add(OTHER_COMMIT, 1, "lint");

@@ -65,13 +65,13 @@ final class MockJobs {
             case "/storage/N", "/jobs/N/trace" ->
                 new Response(200, Map.of("Content-Type", "text/plain"), jobs.get(id - 1).log.getBytes(UTF_8));
             case "/repository/commits/N/statuses" ->
-                server.page(request, ofCommit.filter(job -> job.run < 100).map(MockJobs::onGitLab));
+                server.page(request, ofCommit.filter(job -> job.run < 100).map(this::onGitLab));
             case "/pipelines/N/jobs" -> server.page(request,
                     ofRun.filter(
                             job -> job.downstream == 0 && !(job.passed && request.parameter("scope").equals("failed")))
-                            .map(MockJobs::onGitLab));
+                            .map(this::onGitLab));
             case "/pipelines/N/bridges" ->
-                server.page(request, ofRun.filter(job -> job.downstream != 0).map(MockJobs::onGitLab));
+                server.page(request, ofRun.filter(job -> job.downstream != 0).map(this::onGitLab));
             default -> null;
         });
     }
@@ -94,7 +94,7 @@ final class MockJobs {
                 Map.of("slug", "github-actions"), "check_suite", Map.of("id", job.run + 1_000));
     }
 
-    private static Map<String, ?> onGitLab(Job job) {
+    private Map<String, ?> onGitLab(Job job) {
         var json = new HashMap<String, Object>(Map.of("id", job.id, "name", job.name, "status",
                 job.passed ? "success" : "failed", "allow_failure", job.mayFail, "pipeline_id", job.run, "pipeline",
                 pipeline(job.run, job.commit)));
@@ -104,7 +104,8 @@ final class MockJobs {
         return json;
     }
 
-    private static Map<String, ?> pipeline(int id, String commit) {
-        return Map.of("id", id, "project_id", id < 200 ? 1 : 2, "sha", commit);
+    private Map<String, ?> pipeline(int id, String commit) {
+        boolean failed = jobs.stream().anyMatch(job -> job.run == id && !job.passed && !job.mayFail);
+        return Map.of("id", id, "status", failed ? "failed" : "success", "project_id", id < 200 ? 1 : 2, "sha", commit);
     }
 }

@@ -19,7 +19,7 @@ public enum FeedbackWarning {
     CHECKS_CUT("the list of failed checks is too long, so the model got only its beginning"),
     DIFF_CUT("the diff is too long, so the model got only a part of it, and had to read the rest in the files"),
     CHECKS_UNREADABLE(
-            "the model may not have got all failed checks; give the token the right to read commit statuses and checks"),
+            "the model may not have got all failed checks; give the token the right to read commit statuses and checks. On GitLab, only 50 pipelines of a commit are read"),
     UNREADABLE(
             "the model did not get the pull request's feedback, because the server has refused to send it; check that the token may read pull requests and their comments"),
     AUTHOR_UNKNOWN(
@@ -27,7 +27,7 @@ public enum FeedbackWarning {
     LOGS_OFF(
             "the log of a failed job was not read, so the model did not see why it has failed; set spec.repositories.logs to true if logs may go to the model's provider, or describe the failure in a comment"),
     LOG_ELSEWHERE(
-            "the log of a failed check was not read, because the git server shows the token no job for it, as with another system of CI, or with Gitea before 1.26 unless the token's user owns the repository; describe the failure in a comment"),
+            "the log of a failed check was not read, because the git server shows no job for it; describe the failure in a comment. The check may belong to another system of CI. Gitea 1.25 shows jobs only to a user who owns the repository"),
     LOG_GONE(
             "the log of a failed job was not read, because it has expired, was erased or is empty; run the job again"),
     LOG_FORBIDDEN(
