@@ -61,7 +61,7 @@ record GitHooks(EditedTree tree, GitAttributes.Server server) {
                         file -> found.add(new Hooks(tool.name(), file, folder.isEmpty() ? tool.command() : "")));
             }
             for (var scripts : SCRIPT_FOLDERS) {
-                first(folder + scripts + "/", SCRIPTS).ifPresent(file -> found.add(new Hooks(file, file, "")));
+                first(folder + scripts + "/", SCRIPTS).ifPresent(file -> found.add(new Hooks(file, file, command(file))));
             }
         }
         var manifest = file("package.json");
@@ -72,6 +72,11 @@ record GitHooks(EditedTree tree, GitAttributes.Server server) {
                     .forEach(field -> found.add(new Hooks(field, "package.json", "")));
         }
         return List.copyOf(found);
+    }
+
+    /** Husky runs its scripts with sh, so they need not be executable. The other hooks expect arguments from git. */
+    private static String command(String script) {
+        return script.matches("[\\w.-]+/pre-commit") ? (script.startsWith(".husky/") ? "sh -e " : "./") + script : "";
     }
 
     private Optional<String> first(String folder, List<String> names) throws IOException {

@@ -190,6 +190,28 @@ class BranchesIT {
                 ((Branches.Pushed.Done) pushed).hooks().stream().map(Branches.Hooks::file).toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({".husky/pre-commit, sh -e .husky/pre-commit", ".githooks/pre-commit, ./.githooks/pre-commit",
+        ".husky/commit-msg, ''"})
+    void aScriptHasTheCommandThatRunsIt(String script, String command) throws IOException {
+        var base = project.clone.push("main", plain(script, "npm test"));
+        var pushed = project.forge.branches()
+                .push(Project.commit(base, false, "", project.clone.changes(plain("b/new", "1"))));
+        assertEquals(List.of(new Branches.Hooks(script, script, command)), ((Branches.Pushed.Done) pushed).hooks());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aBc, CHANGES_NOTHING", "abc, CHANGES_FILES", "aXc, CONFLICTS"})
+    void aTrialMergeWorksAfterTheBaseWasRewritten(String inBase, Branches.Merge expected) throws IOException {
+        var clone = project.clone;
+        var first = clone.push("main", lines("file", "abc"));
+        var tip = project.push(clone.push("main", plain("other", "1")), false,
+                clone.changes(lines("a/file", "abc"), lines("b/file", "aBc")));
+        clone.reset(first);
+        var rewritten = clone.push("rewritten", plain("other", "1"), plain("amended", "1"), lines("file", inBase));
+        assertEquals(expected, project.forge.branches().tryMerge(tip, rewritten));
+    }
+
     /** Each character is a line. The branch changes abcde to aBcde, and deletes another file. */
     @ParameterizedTest
     @CsvSource({"aBcde, true, CHANGES_NOTHING", "aBcdE, true, CHANGES_NOTHING", "aBcde, false, CHANGES_FILES",
