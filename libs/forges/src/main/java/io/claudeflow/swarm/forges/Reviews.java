@@ -137,7 +137,7 @@ public interface Reviews {
      */
     List<Remark> unresolved(long number);
 
-    /** Finds these lines in the last commit of the pull request's branch. It reads their files, so ask only for those that are needed. */
+    /** Finds these lines in the tip of the pull request. It reads their files, so ask only for those that are needed. */
     Map<Span, Excerpt> excerpts(Pull pull, Collection<Span> spans);
 
     /** What has failed in its newest run for the tip of the pull request. */

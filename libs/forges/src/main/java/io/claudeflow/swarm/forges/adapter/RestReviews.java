@@ -105,12 +105,10 @@ abstract sealed class RestReviews implements Reviews permits GitHubReviews, GitL
     @Override
     public Map<Span, Excerpt> excerpts(Pull pull, Collection<Span> spans) {
         var excerpts = new HashMap<Span, Excerpt>();
-        if (!spans.isEmpty()) {
-            var lines = new MovedLines(this::fileIfReadable, forge.branches().tip(pull.branch()).orElse(pull.tip()));
-            spans.stream()
-                    .sorted(Comparator.comparing(Span::path))
-                    .forEach(span -> excerpts.computeIfAbsent(span, lines::find));
-        }
+        var lines = new MovedLines(this::fileIfReadable, pull.tip());
+        spans.stream()
+                .sorted(Comparator.comparing(Span::path))
+                .forEach(span -> excerpts.computeIfAbsent(span, lines::find));
         return excerpts;
     }
 

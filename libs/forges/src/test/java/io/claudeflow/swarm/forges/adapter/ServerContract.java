@@ -55,7 +55,8 @@ interface ServerContract {
     static List<Excerpt> excerpts(Project project, Reviews.Pull pull) {
         var reviews = project.forge.reviews();
         var spans = reviews.unresolved(pull.number()).stream().flatMap(remark -> remark.spans().stream()).toList();
-        return spans.stream().map(reviews.excerpts(pull, spans)::get).toList();
+        var tip = project.forge.branches().tip(pull.branch()).orElseThrow();
+        return spans.stream().map(reviews.excerpts(pull.at(tip), spans)::get).toList();
     }
 
     @Test
