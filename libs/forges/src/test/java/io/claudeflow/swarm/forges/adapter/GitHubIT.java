@@ -15,19 +15,28 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only GitHub does: its kinds of tokens, its hosts and its permissions. */
-class GitHubIT {
+class GitHubIT implements MockContract {
     private final MockServer server;
     private final Project project;
 
     GitHubIT(@TempDir Path folder) throws IOException {
         server = new MockGitHub(folder.resolve("server")).start();
         project = new Project(server, "shop", folder);
+    }
+
+    @Override
+    public MockServer server() {
+        return server;
+    }
+
+    @Override
+    public Project project() {
+        return project;
     }
 
     @AfterEach
@@ -122,26 +131,9 @@ class GitHubIT {
     }
 
     @Test
-    void aRangeHasItsLinesOnEachSideOfTheDiff() {
-        var pull = ServerContract.openWithLines(project);
-        var item = server.repository("shop").item(pull.number());
-        item.addThread(10, 14, "maintainer", "On the right.");
-        item.addThread(-10, -11, "maintainer", "On the left.");
-        item.addThread(-11, 11, "maintainer", "On both sides.");
-
-        assertEquals(List.of("a\nb\nc\nline 12\nline 13\n", "line 10\nline 11\n", "line 11\n", "a\nb\n"),
-                ServerContract.excerpts(project, pull).stream().map(Reviews.Excerpt::text).toList());
-    }
-
-    @Test
-    void aRuleForAllBranchesThatLetsWritersPushProtectsOnlyWithAFurtherRule() {
-        List.of("renovate/x", "release", "stable/1").forEach(branch -> project.clone.push(branch));
+    void aRuleForAllBranchesThatDemandsPullRequestsProtectsThem() {
+        project.clone.push("renovate/x");
         server.ruleForAllBranches("shop", false);
-        server.reviewers().protect("shop", "release");
-        server.reviewers().forbid("shop", "stable/");
-
-        assertEquals(List.of(false, true, true),
-                Stream.of("renovate/x", "release", "stable/1").map(project.forge.reviews()::isProtected).toList());
         server.repository("shop").generalRules.add(Map.of("type", "pull_request"));
         assertTrue(project.open(server.token("maintainer")).reviews().isProtected("renovate/x"));
     }

@@ -24,13 +24,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only GitLab does. */
-class GitLabIT {
+class GitLabIT implements MockContract {
     private final MockServer server;
     private final Project project;
 
     GitLabIT(@TempDir Path folder) throws IOException {
         server = new MockGitLab(folder.resolve("server")).start();
         project = new Project(server, "shop", folder);
+    }
+
+    @Override
+    public MockServer server() {
+        return server;
+    }
+
+    @Override
+    public Project project() {
+        return project;
     }
 
     @AfterEach
@@ -76,29 +86,6 @@ class GitLabIT {
         server.interceptor = request -> Optional.of(Response.error(403, "Forbidden"))
                 .filter(_ -> request.path().matches(".*/(protected_branches|graphql)"));
         assertEquals(List.of(), project.forge.rules(BRANCH));
-    }
-
-    @Test
-    void aRangeHasItsLinesOnEachSideOfTheDiff() {
-        var pull = ServerContract.openWithLines(project);
-        var item = server.repository("shop").item(pull.number());
-        item.addThread(10, 14, "maintainer", "On the right.");
-        item.addThread(-10, -11, "maintainer", "On the left.");
-        item.addThread(-11, 11, "maintainer", "On both sides.");
-
-        assertEquals(List.of("a\nb\nc\nline 12\nline 13\n", "line 10\nline 11\n", "line 11\n", "a\nb\n"),
-                ServerContract.excerpts(project, pull).stream().map(Reviews.Excerpt::text).toList());
-    }
-
-    @Test
-    void aRuleForAllBranchesThatLetsWritersPushProtectsOnlyWithAFurtherRule() {
-        List.of("renovate/x", "release", "stable/1").forEach(branch -> project.clone.push(branch));
-        server.ruleForAllBranches("shop", false);
-        server.reviewers().protect("shop", "release");
-        server.reviewers().forbid("shop", "stable/");
-
-        assertEquals(List.of(false, true, true),
-                Stream.of("renovate/x", "release", "stable/1").map(project.forge.reviews()::isProtected).toList());
     }
 
     private List<String> subjects(String branch) {
