@@ -27,7 +27,8 @@ public final class Description {
 
     /** The swarm's part of a description that has only this task. */
     static String of(SwarmTask task, HivemindReply.Evidence evidence) {
-        var parts = new ArrayList<>(List.of(verdict(task)));
+        var quotes = new LogQuotes(task);
+        var parts = new ArrayList<>(List.of(verdict(task, quotes)));
         boolean followsUp = task.getSpec().continues() != null || Deliveries.wanted(task).number() != null;
         Optional.ofNullable(Deliveries.wanted(task).issue()).ifPresent(issue -> {
             parts.add((closes(task, issue) ? "Closes #" : "Refs #") + issue);
@@ -45,8 +46,7 @@ public final class Description {
                 + "` has made this patch" + withModel(task, evidence) + ". No person has reviewed it yet."
                 + (winner == null || evidence.reason().isEmpty()
                         ? ""
-                        : " " + Markdown.inline(
-                                winner + " has won, because " + new LogQuotes(task).removedFrom(evidence.reason()))
+                        : " " + Markdown.inline(winner + " has won, because " + quotes.removedFrom(evidence.reason()))
                                 + "."));
         var usage = task.getStatus().usage();
         var spent = usage == null
@@ -71,6 +71,10 @@ public final class Description {
 
     /** The paragraphs from which a reviewer decides: whether the patch is proven, the changed expectations, the warnings, and the summary. */
     public static String verdict(SwarmTask task) {
+        return verdict(task, new LogQuotes(task));
+    }
+
+    private static String verdict(SwarmTask task, LogQuotes quotes) {
         var status = task.getStatus();
         var message = Optional.ofNullable(status.proof())
                 .map(ProofStatus::message)
@@ -78,7 +82,6 @@ public final class Description {
                         ? "Not proven: the task has no check, so nothing has tested the patch."
                         : "Not proven: the check passes with the patch, but the swarm has not tried whether it fails without the fix.");
         int colon = message.indexOf(':') + 1;
-        var quotes = new LogQuotes(task);
         var parts = new ArrayList<>(List.of("**" + Markdown.inline(message.substring(0, colon)) + "** "
                 + Markdown.inline(quotes.removedFrom(message.substring(colon)))));
         Optional.ofNullable(status.proof())
