@@ -20,11 +20,15 @@ import io.claudeflow.swarm.operator.TestTasks;
 import io.claudeflow.swarm.operator.mesh.feedback.Feedback;
 import io.claudeflow.swarm.operator.mesh.feedback.FeedbackWarning;
 import io.claudeflow.swarm.operator.mesh.feedback.FollowUpFeedback;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,7 +99,7 @@ class FollowUpTasksTest extends ReconcilerFixture {
     }
 
     @Test
-    void itGetsLogsOnlyThroughATemplateAndIsMarkedIfItsConversationHasOthers() {
+    void itGetsLogsOnlyThroughATemplateAndIsMarkedIfItsConversationHasOthers() throws IOException {
         pull.failedChecks.add(new Reviews.FailedCheck("test", "", "", 7));
         repository.logs.put(7L, new JobLog.Text("the cause", true));
         var feedback = new FollowUpFeedback(swarm.cache(SwarmTask.class), swarm.client);
@@ -112,6 +116,14 @@ class FollowUpTasksTest extends ReconcilerFixture {
         var withLogs = parameters.get();
         assertEquals("## test\n\nthe cause", withLogs.get(Feedback.LOGS));
         assertFalse(withLogs.containsKey("pull_request_earlier_logs"));
+
+        repository.logs.put(7L, new JobLog.Text("another cause", true));
+        assertEquals(Files.readString(Path.of("src/test/resources/golden/log-parameters-1.txt")),
+                new TreeMap<>(parameters.get()).entrySet()
+                        .stream()
+                        .filter(parameter -> parameter.getKey().endsWith("_logs"))
+                        .map(parameter -> "--- " + parameter.getKey() + "\n" + parameter.getValue() + "\n")
+                        .collect(Collectors.joining()));
 
         pull.failedChecks.clear();
         assertEquals(Set.of("own", "pull_request_earlier_logs"), parameters.get().keySet());
