@@ -26,7 +26,7 @@ export function withDelivery(task) {
 /** @param {Task} task */
 export function pullRequest({ resource }) {
   const { state, url, branch, base } = resource?.status?.pullRequest ?? {};
-  if (state === 'NoChanges') return verdict('plain', 'There is no pull request, because no file has changed.');
+  if (state === 'NoChanges') return verdict('plain', 'No pull request was opened, because no file has changed.');
   if (!url) return nothing;
   return verdict(state === 'Delivered' ? 'good' : 'plain', html`<span class="address">Pull request: ${externalLink(url, url)}</span>`,
     branch && base ? html`<p class="address">From <code>${branch}</code> into <code>${base}</code></p>` : nothing);

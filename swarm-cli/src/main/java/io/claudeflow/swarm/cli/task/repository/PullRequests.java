@@ -38,7 +38,9 @@ public final class PullRequests {
             return List.of(nothing + ". The work has not begun, so no model was called.", anew(ended, selection));
         }
         return switch (state(ended)) {
-            case "NoChanges" -> List.of(nothing + ", because no file has changed.");
+            // An earlier run of its schedule may have opened one.
+            case "NoChanges" ->
+                List.of((addsCommit(ended) ? nothing : "No pull request was opened") + ", because no file has changed.");
             case "Refused" -> List.of(nothing + ". The work has not begun, so no model was called.",
                     "To go on after you have corrected that: swarm task retry " + ended.name() + selection
                             + ", or with another token: swarm task submit --from " + ended.name() + selection

@@ -52,6 +52,14 @@ class PullRequestsTest {
     }
 
     @Test
+    void aRunWithoutChangesDoesNotDenyThePullRequestOfAnEarlierRun() throws JsonProcessingException {
+        var unchanged = task("{'pullRequest':{'state':'NoChanges'}}");
+        unchanged.json().withObject("/spec/pullRequest");
+        assertEquals(List.of("No pull request was opened, because no file has changed."),
+                PullRequests.outcome(unchanged, ""));
+    }
+
+    @Test
     void aTaskThatAddsACommitDoesNotSayThatThereIsNoPullRequest() throws JsonProcessingException {
         var unchanged = task("{'pullRequest':{'state':'NoChanges'}}");
         var late = task(
