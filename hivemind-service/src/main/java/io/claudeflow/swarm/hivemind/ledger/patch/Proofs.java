@@ -57,14 +57,14 @@ public final class Proofs {
         return PatchSettings.wantsBaseline(task) && !OlderVotes.lacksProof(task);
     }
 
-    /** Why no patch can be proven after this baseline, however good the patch is. */
+    /** Why no patch can be proven after this baseline, however good the patch is. Only older votes cannot prove one for an issue by its new test. */
     static Optional<String> obstacle(Task task, Step baseline) {
         if (VoteSteps.tests(baseline).finding().isFailure()) {
             return readsAnswer(task)
                     ? Optional.of(EMPTY_ANSWER)
                     : Optional.of("the check fails before any change, which may be unrelated to the issue")
                             .filter(_ -> task.spec().parameters().containsKey(ISSUE)
-                                    && !PatchSettings.hasRequest(task));
+                                    && OlderVotes.lacksGroups(task));
         }
         return VoteSteps.hasBaselinePassed(task)
                 ? Optional.empty()

@@ -91,6 +91,16 @@ class PatchGroupsTest {
     }
 
     @Test
+    void aRequiredProofForAnIssueWaitsForANewTestAlsoWithStopIfPassing() {
+        var vote = new TestVote(Map.of("candidates", "1", "stopIfPassing", "true", "requireProof", "true"), List.of(),
+                Map.of("issue", "text")).baseline(CHECK_FAILED);
+        vote.round(0, 10, "", found(TESTS_AND_FIX), true, NOTHING);
+        vote.run("check/proof-0", new StepOutput.Tests(CHECK_FAILED, List.of("test_a.py"), "", "", "test_new", ""), 1);
+
+        assertEquals("candidate/0 TestsFailWithoutFix", vote.result());
+    }
+
+    @Test
     void aNewTestThatMakesTheCheckPassByItselfProvesNothing() {
         var vote = new TestVote(Map.of("candidates", "1", "stopIfPassing", "true"), List.of(), Map.of())
                 .baseline(CHECK_FAILED);
