@@ -55,7 +55,8 @@ final class JobRules {
         return flaw == null
                 ? step
                 : step.with(
-                        new StepOutput(step.begun(), state.seq(), List.of(), List.of(), flaw, "", List.of(), List.of()));
+                        new StepOutput(step.begun(), state.seq(), List.of(), List.of(), flaw, "", List.of(),
+                                List.of()));
     }
 
     private void failed(Task task, Step step, LedgerCommand.JobReport report) {

@@ -61,7 +61,8 @@ record GitHooks(EditedTree tree, GitAttributes.Server server) {
                         file -> found.add(new Hooks(tool.name(), file, folder.isEmpty() ? tool.command() : "")));
             }
             for (var scripts : SCRIPT_FOLDERS) {
-                first(folder + scripts + "/", SCRIPTS).ifPresent(file -> found.add(new Hooks(file, file, command(file))));
+                first(folder + scripts + "/", SCRIPTS)
+                        .ifPresent(file -> found.add(new Hooks(file, file, command(file))));
             }
         }
         var manifest = file("package.json");

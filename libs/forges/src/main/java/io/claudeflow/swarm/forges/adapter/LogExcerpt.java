@@ -28,7 +28,8 @@ final class LogExcerpt {
     private static final List<String> FAILURE_MARKS = List.of("##[error]", "Failure - Main ", "[runner]: exitcode '",
             SCRIPT_END);
     /** Such a line names a test or a task that has failed, and the next lines say why. */
-    private static final Pattern FAILED = Pattern.compile("\\bFAIL(?:ED)?\\b|^\\s*(?:not ok |● |Fatal |panic: )|panicked at");
+    private static final Pattern FAILED = Pattern
+            .compile("\\bFAIL(?:ED)?\\b|^\\s*(?:not ok |● |Fatal |panic: )|panicked at");
     private static final int REASON_LINES = 6;
     private static final Pattern PASSED = Pattern.compile(
             "^\\s*(?:ok\\s|\\?\\s|=== RUN|[✓✔])|\\bPASS(?:ED)?\\b|(?:\\.\\.\\. ok|FROM-CACHE|NO-SOURCE|UP-TO-DATE|SKIPPED)$");

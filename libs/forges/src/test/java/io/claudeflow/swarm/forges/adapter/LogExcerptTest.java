@@ -63,7 +63,8 @@ class LogExcerptTest {
 
     @ParameterizedTest
     @CsvSource({"'##[error]Process completed with exit code 1.', 500", "'  ❌  Failure - Main make', 500",
-        "[runner]: exitcode '1': failure, 500", "'section_end:1:step_script\r\033[0K', 500", "'##[error]Process completed with exit code 1.', 100000",
+        "[runner]: exitcode '1': failure, 500", "'section_end:1:step_script\r\033[0K', 500",
+        "'##[error]Process completed with exit code 1.', 100000",
         "'section_end:1:step_script\r\033[0K', 100000"})
     void theLinesBeforeTheFailureStayHoweverLongTheCleanUpIs(String mark, int cleanUp) {
         var log = read(chatter(50_000), CAUSE + "\n" + mark + "\n", chatter(cleanUp), "the last line");

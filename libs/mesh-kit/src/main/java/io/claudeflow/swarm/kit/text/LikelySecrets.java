@@ -28,11 +28,12 @@ public final class LikelySecrets {
     private static final List<Pattern> NAMED = List.of(
             Pattern.compile("(?i)(?:authorization[\"']?\\h?[:=]\\h?[\"']?(?:(?:bearer|basic|token) )?+(?![a-z]++ [a-z])"
                     + "|\\bbearer (?![a-z]++\\b))(?<secret>[^\\s\"']{4,}+)"),
-            Pattern.compile("(?<!\\S)(?:--?[\\w-]{0,30}(?:password|(?:store|key)pass|token|secret|api-?key) (?![a-z]++ [a-z]|-)"
-                    + "|(?:-u|--user) [\"']?[^\\s:]{1,100}+:(?!\\d++\\s)|(?:login|mysql\\w{0,5}|sshpass)\\b.{0,200}? -p ?+"
-                    + "|redis-cli\\b.{0,200}? -a |-pass\\w{0,3} pass:|login \\S{1,100}+ password (?![a-z]++ [a-z])"
-                    + "|(?:PASSWORD|IDENTIFIED BY) (?=')|set \\S{0,200}(?:_key|[Tt]oken|password) "
-                    + "|echo (?=\\S{4,500}+ \\| .{0,200}--password-stdin))" + VALUE),
+            Pattern.compile(
+                    "(?<!\\S)(?:--?[\\w-]{0,30}(?:password|(?:store|key)pass|token|secret|api-?key) (?![a-z]++ [a-z]|-)"
+                            + "|(?:-u|--user) [\"']?[^\\s:]{1,100}+:(?!\\d++\\s)|(?:login|mysql\\w{0,5}|sshpass)\\b.{0,200}? -p ?+"
+                            + "|redis-cli\\b.{0,200}? -a |-pass\\w{0,3} pass:|login \\S{1,100}+ password (?![a-z]++ [a-z])"
+                            + "|(?:PASSWORD|IDENTIFIED BY) (?=')|set \\S{0,200}(?:_key|[Tt]oken|password) "
+                            + "|echo (?=\\S{4,500}+ \\| .{0,200}--password-stdin))" + VALUE),
             Pattern.compile("(?i)\\bcookie: (?<secret>[\\w.-]{1,100}+=[^\"'\\n]{4,}+)"),
             // An element of XML, and a variable as Kubernetes lists it.
             Pattern.compile("(?i)(?:password|passphrase|token|secret|(?:api|access|private)[_-]?key)"

@@ -106,7 +106,8 @@ class LikelySecretsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a", "A_", "token", "token=\"", "://", "login ", "BEGIN PRIVATE KEY-----", "set ", "echo ", "eyJaaaaaaaa-", " "})
+    @ValueSource(strings = {"a", "A_", "token", "token=\"", "://", "login ", "BEGIN PRIVATE KEY-----", "set ", "echo ",
+        "eyJaaaaaaaa-", " "})
     void aHugeLineOfOneKindIsRead(String part) {
         assertTrue(secrets.on(part.repeat(200_000 / part.length()) + "\nthe end").endsWith("\nthe end"));
     }

@@ -116,7 +116,8 @@ final class JobLogs {
             return text == null || KUBELET_ERROR.matcher(text).lookingAt()
                     ? Optional.empty()
                     : Optional.of(JobResult
-                            .ofLog((longLines ? JobResult.LEFT_OUT : "") + HeadAndTail.withoutLineEnd(mask.apply(text))));
+                            .ofLog((longLines ? JobResult.LEFT_OUT : "")
+                                    + HeadAndTail.withoutLineEnd(mask.apply(text))));
         } catch (KubernetesClientException e) {
             noteFailure(pod, e);
             LOG.atInfo()

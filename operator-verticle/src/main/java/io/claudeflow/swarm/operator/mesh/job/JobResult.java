@@ -14,8 +14,9 @@ record JobResult(String text, @Nullable String flaw) {
     /** The limit of a termination message. */
     static final int MAX_BYTES = 4_096;
     static final String LEFT_OUT = "[... the beginning of the log is left out ...]\n";
-    static final JobResult NOT_READ = new JobResult("", "is missing, because the log of the script's pod cannot be read;"
-            + " check that 'kubectl logs' works for its node, or write the result to /dev/termination-log");
+    static final JobResult NOT_READ = new JobResult("",
+            "is missing, because the log of the script's pod cannot be read;"
+                    + " check that 'kubectl logs' works for its node, or write the result to /dev/termination-log");
     /** The kubelet divides this evenly among the termination messages of all containers of a pod. */
     private static final int MAX_POD_BYTES = 12 << 10;
 

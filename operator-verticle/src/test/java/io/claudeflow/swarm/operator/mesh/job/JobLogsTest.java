@@ -168,7 +168,8 @@ class JobLogsTest {
 
         assertEquals(Optional.of(new JobResult(message, null)), logs.result(pod("a", "one"), message));
         assertFlaw("is cut to the 3072 bytes", logs.result(crowded, message).orElseThrow());
-        assertFlaw("is cut to the 4096 bytes", logs.result(pod("a", "one"), "secret" + "x".repeat(4_090)).orElseThrow());
+        assertFlaw("is cut to the 4096 bytes",
+                logs.result(pod("a", "one"), "secret" + "x".repeat(4_090)).orElseThrow());
     }
 
     @Test

@@ -40,7 +40,8 @@ public final class PullRequests {
         return switch (state(ended)) {
             // An earlier run of its schedule may have opened one.
             case "NoChanges" ->
-                List.of((addsCommit(ended) ? nothing : "No pull request was opened") + ", because no file has changed.");
+                List.of((addsCommit(ended) ? nothing : "No pull request was opened")
+                        + ", because no file has changed.");
             case "Refused" -> List.of(nothing + ". The work has not begun, so no model was called.",
                     "To go on after you have corrected that: swarm task retry " + ended.name() + selection
                             + ", or with another token: swarm task submit --from " + ended.name() + selection
