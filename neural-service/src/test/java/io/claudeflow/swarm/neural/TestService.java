@@ -33,6 +33,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,7 +48,8 @@ final class TestService implements AutoCloseable {
     static final String UID = "uid";
     private static final AtomicInteger HOSTS = new AtomicInteger();
     private static final Tokens TOKENS = new Tokens();
-    static final String PERSON = TOKENS.ofUser();
+    /** All tests in a JVM share this token. */
+    static final String PERSON = TOKENS.ofUser(Instant.now().plus(Duration.ofDays(1)));
 
     final String host = "127.49.0." + HOSTS.incrementAndGet();
     final Vertx vertx;
