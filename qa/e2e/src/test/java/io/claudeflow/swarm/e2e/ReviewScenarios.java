@@ -114,6 +114,26 @@ abstract class ReviewScenarios {
     @Tag("thorough")
     @Test
     void theCauseOfAFailedWorkflowReachesTheModelThroughItsLogAndIsNotPublished() throws IOException {
+        roundWithALog("logged", "[]", () -> {});
+    }
+
+    @Tag("thorough")
+    @Test
+    void aLogIsNotPublishedAfterAnApprovalAndARestartEither() throws IOException {
+        roundWithALog("approved", "[\"shell\"]", () -> {
+            var waiting = "k get swarmtasks -l swarm.claudeflow.io/template=" + files.uid("reviews")
+                    + " | awk '/wants to call/ {print $1}'";
+            var round = await("a call that needs an approval").until(() -> terminal.value(waiting),
+                    found -> !found.isEmpty());
+            files.kill(terminal
+                    .stdout("k get pods -l 'component in (operator, hivemind)' --no-headers -o custom-columns=:metadata.name")
+                    .lines());
+            terminal.ok("approve " + round);
+        });
+    }
+
+    /** @param approvedTools the round's {@code spec.approve}, as JSON */
+    private void roundWithALog(String name, String approvedTools, Runnable duringTheRound) throws IOException {
         var cause = "policy 6417 demands a second line in f";
         terminal.ok(
                 """
@@ -131,7 +151,7 @@ abstract class ReviewScenarios {
                                 if: always()
                                 run: seq -f 'Removing the file %g' 60000
                         END""");
-        var repository = pullRequestForAnIssue("logged", " --review-logs");
+        var repository = pullRequestForAnIssue(name, " --review-logs");
         var runner = new GiteaRunner(gitea, repository, terminal);
         assertFalse(runner.runOneJob());
         // Gitea 1.25 lists jobs only for the owners of a repository.
@@ -144,9 +164,11 @@ abstract class ReviewScenarios {
                 : "SAY I have added it, because " + cause + ".";
 
         beforeOnePoll(() -> {
+            terminal.ok("k patch swarmtask reviews --type merge -p '{\"spec\": {\"approve\": " + approvedTools + "}}'");
             repository.letTheSwarmOwn();
             repository.label(PULL, LABEL);
         });
+        duringTheRound.run();
 
         await("the end of the round").until(() -> repository.labels(PULL), List::isEmpty);
         new Text("the prompt", provider.served.getFirst().prompt()).says("DEPLOY_TOKEN=***\n" + cause + "\n")
