@@ -112,8 +112,8 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         }
         var memory = memories.get();
         try {
-            StoredResults.complete(runs, memory::get, warnings);
-            StoredSources.complete(runs, memory::get, warnings);
+            StoredField.RESULT.complete(runs, memory::get, warnings);
+            StoredField.SOURCES.complete(runs, memory::get, warnings);
             return upload.isEmpty() ? plain : RunContents.read(memory, upload, plain::withData);
         } catch (IOException e) {
             warnings.accept(

@@ -121,7 +121,7 @@ class CheckedTableTest {
         picture.set("sources", json("{'status': 'notChecked', 'values': {'/0': {'found': false}}}"));
         var stored = Json
                 .bytes(json("{'status': 'toCheck', 'values': {'/0': {'found': false}, '/1': {'found': true}}}"));
-        StoredSources.complete(List.of(lost, kept), key -> {
+        StoredField.SOURCES.complete(List.of(lost, kept), key -> {
             if (key.equals("lost")) {
                 throw new SwarmException(ErrorCode.NOT_FOUND, "no such key");
             }

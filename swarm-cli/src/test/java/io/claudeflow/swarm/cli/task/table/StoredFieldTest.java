@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class StoredResultsTest {
+class StoredFieldTest {
     private final List<JsonNode> runs = Stream.of("a", "b", "c", "d")
             .<JsonNode>map(
                     key -> JsonNodeFactory.instance.objectNode().put("resultKey", key).put("resultTruncated", true))
@@ -24,7 +24,7 @@ class StoredResultsTest {
 
     @Test
     void theResultsBeyondTheLimitAreCountedInAWarning() throws InterruptedException {
-        StoredResults.complete(runs, _ -> new byte[32 << 20], warnings::add);
+        StoredField.RESULT.complete(runs, _ -> new byte[32 << 20], warnings::add);
 
         assertEquals(List.of(false, false, true, true), truncated());
         assertEquals(
@@ -36,7 +36,7 @@ class StoredResultsTest {
     void aMissingResultIsSkippedButAMemoryThatIsAwayIsAskedOnce() throws InterruptedException {
         var asked = new ArrayList<String>();
 
-        StoredResults.complete(runs, key -> {
+        StoredField.RESULT.complete(runs, key -> {
             asked.add(key);
             return switch (key) {
                 case "a" -> throw new SwarmException(ErrorCode.NOT_FOUND, "there is no such entry");
