@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.raft;
 
+import io.claudeflow.swarm.kit.config.TimeoutScale;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -17,10 +18,12 @@ import org.apache.ratis.server.leader.LogAppender;
  */
 final class ObservedGrpc implements RpcType {
     private static final String ANSWERS = "swarm.follower.answers";
+    private static final String SCALE = "swarm.timeout.scale";
 
-    static void use(RaftProperties properties, Parameters parameters, FollowerContact answers) {
+    static void use(RaftProperties properties, Parameters parameters, FollowerContact answers, TimeoutScale scale) {
         RaftConfigKeys.Rpc.setType(properties, new ObservedGrpc());
         parameters.put(ANSWERS, answers, FollowerContact.class);
+        parameters.put(SCALE, scale, TimeoutScale.class);
     }
 
     @Override
@@ -31,11 +34,12 @@ final class ObservedGrpc implements RpcType {
     @Override
     public RpcFactory newFactory(Parameters parameters) {
         var answers = parameters.getNonNull(ANSWERS, FollowerContact.class);
+        var scale = parameters.getNonNull(SCALE, TimeoutScale.class);
         return new GrpcFactory(parameters) {
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
                 answers.follows(follower);
-                return new WaitingLogAppender(server, state, follower);
+                return new WaitingLogAppender(server, state, follower, scale);
             }
         };
     }

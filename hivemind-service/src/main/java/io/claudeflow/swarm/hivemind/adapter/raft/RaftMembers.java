@@ -39,7 +39,7 @@ final class RaftMembers implements RaftGroup {
     private static final long ALIVE_MILLIS = 1_500;
     private static final long HAND_OVER_MILLIS = 2_000;
     /** A follower that has not answered for this long gets a new connection, and another one after each further period. */
-    private static final long SILENT_MILLIS = 5_000;
+    static final long SILENT_MILLIS = 5_000;
     /** Entries that a replica may lack and still count as caught up: under load a follower is always a few behind. */
     private static final long ON_THE_WAY = 100;
 

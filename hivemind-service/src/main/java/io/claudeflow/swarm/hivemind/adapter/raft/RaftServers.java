@@ -39,7 +39,7 @@ final class RaftServers {
         var peers = initialMembers(config, peer);
         var properties = RaftSettings.of(config, budget);
         var parameters = security(config.certificates());
-        ObservedGrpc.use(properties, parameters, answers);
+        ObservedGrpc.use(properties, parameters, answers, config.timeoutScale());
         return RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(peer))
                 .setGroup(RaftGroup.valueOf(RaftGroupId.valueOf(config.group()), peers))

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.raft;
 
+import io.claudeflow.swarm.kit.config.TimeoutScale;
 import java.time.Duration;
 import org.apache.ratis.server.leader.FollowerInfo;
 
@@ -8,27 +9,27 @@ import org.apache.ratis.server.leader.FollowerInfo;
  * just one of them, which {@link RaftMembers#renewSilent} cannot see. Only the appender's thread calls this, so it never interrupts a snapshot.
  */
 final class StalledFollower {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-
     private final FollowerInfo follower;
+    private final Duration silence;
     private long reached = Long.MIN_VALUE;
     private long since;
 
-    StalledFollower(FollowerInfo follower) {
+    StalledFollower(FollowerInfo follower, TimeoutScale scale) {
         this.follower = follower;
+        silence = Duration.ofMillis(scale.of(RaftMembers.SILENT_MILLIS));
     }
 
     /**
-     * True once for each ten seconds in which the follower was behind and made no progress.
+     * True each time that the follower was behind without progress for twice as long as it may be silent.
      *
      * @param last the index of the leader's last entry
      */
     boolean needsNewConnection(long last) {
         long index = Math.max(follower.getMatchIndex(), follower.getCommitIndex());
         long now = System.nanoTime();
-        boolean answers = follower.getLastRpcResponseTime().elapsedTimeMs() < PATIENCE.toMillis() / 2;
+        boolean answers = follower.getLastRpcResponseTime().elapsedTimeMs() < silence.toMillis();
         boolean stalled = answers && index < last && index == reached;
-        boolean due = stalled && now - since > PATIENCE.toNanos();
+        boolean due = stalled && now - since > 2 * silence.toNanos();
         if (due || !stalled) {
             reached = index;
             since = now;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.raft;
 
+import io.claudeflow.swarm.kit.config.TimeoutScale;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -16,9 +17,9 @@ final class WaitingLogAppender extends GrpcLogAppender {
 
     private final StalledFollower stall;
 
-    WaitingLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+    WaitingLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower, TimeoutScale scale) {
         super(server, state, follower);
-        stall = new StalledFollower(follower);
+        stall = new StalledFollower(follower, scale);
     }
 
     /** Ratis calls this once in each round of the appender's thread. */
