@@ -19,7 +19,7 @@ public enum FeedbackWarning {
     CHECKS_CUT("the list of failed checks is too long, so the model got only its beginning"),
     DIFF_CUT("the diff is too long, so the model got only a part of it, and had to read the rest in the files"),
     CHECKS_UNREADABLE(
-            "the model may not have got all failed checks; give the token the right to read commit statuses and checks. On GitLab, only 50 pipelines of a commit are read"),
+            "the model may not have got all failed checks, because the token may not read commit statuses and checks, or because the commit has more than 50 pipelines; give the token these rights, or describe the failure in a comment"),
     UNREADABLE(
             "the model did not get the pull request's feedback, because the server has refused to send it; check that the token may read pull requests and their comments"),
     AUTHOR_UNKNOWN(
