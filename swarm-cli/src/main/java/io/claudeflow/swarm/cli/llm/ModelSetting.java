@@ -47,7 +47,8 @@ public record ModelSetting(KubeApi api) {
     public static String describe(KubeObject cluster) {
         var llm = cluster.json().at(LLM);
         if (llm.has("endpoint")) {
-            return "the model " + llm.path("model").asText() + " at " + llm.path("endpoint").asText();
+            var name = llm.has("model") ? " " + llm.path("model").asText() : "";
+            return "the model" + name + " at " + llm.path("endpoint").asText();
         }
         if (llm.isObject()) {
             return "the local model";
