@@ -246,20 +246,18 @@ abstract class FixScenarios {
 
     @Tag("thorough")
     @Test
-    void theModelReadsTheInstructionsOfThePackageAndUngarbledCode() {
+    void theModelReadsTheInstructionsOfThePackage() {
         terminal.ok(
                 """
                         mkdir cart web; echo 'See @style.md' > CLAUDE.md; echo 'Use tabs.' > style.md
-                        echo 'Use cents.' > cart/AGENTS.md; echo 'Use hooks.' > web/AGENTS.md; echo 'def total(price, quantity)' > cart/total.py
+                        echo 'Use cents.' > cart/AGENTS.md; echo 'Use hooks.' > web/AGENTS.md
                         """);
-        files.candidates("cat cart/total.py; echo \"<$PASS>\"; echo right > f");
 
-        terminal.ok(
-                "MODE=quantity PASS=swordfish swarm fix 'cd cart && grep -q right ../f' --candidates 1 --env MODE --env PASS")
-                .says("not masked: the value of MODE,");
+        terminal.ok("swarm fix 'cd cart && grep -q right ../f' --candidates 1")
+                .says("with the model at http://127.0.0.1:1.");
 
-        var request = files.provider.served.get(1).request().toString();
-        for (var text : List.of("Use tabs.", "Use cents.", "web/AGENTS.md", "total(price, quantity)", "<***>")) {
+        var request = files.provider.served.getFirst().request().toString();
+        for (var text : List.of("Use tabs.", "Use cents.", "web/AGENTS.md")) {
             assertTrue(request.contains(text), () -> text + " is missing in " + request);
         }
     }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.e2e;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -74,6 +75,21 @@ class UserFilesIT {
     class Fixes extends FixScenarios {
         Fixes() {
             super(files);
+        }
+
+        @Tag("thorough")
+        @Test
+        void aVariableIsMaskedUnlessItsValueIsAWordOfTheCode() {
+            files.terminal.ok("echo 'def total(price, quantity)' > total.py");
+            files.candidates("cat total.py; echo \"<$PASS>\"; echo right > f");
+
+            files.terminal.ok(
+                    "MODE=quantity PASS=swordfish swarm fix 'grep -q right f' --candidates 1 --env MODE --env PASS")
+                    .says("not masked: the value of MODE,");
+
+            var request = files.provider.served.get(1).request().toString();
+            assertTrue(request.contains("total(price, quantity)"), request);
+            assertTrue(request.contains("<***>"), request);
         }
     }
 
