@@ -6,25 +6,21 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import ai.onnxruntime.OnnxTensor;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads the texts of a tensor through the C API of ONNX Runtime. Its Java API uses JNI's modified UTF-8, which garbles
- * characters beyond U+FFFF, such as emoji. The C API is a table of functions whose places never change.
+ * characters beyond U+FFFF, such as emoji.
  */
-@SuppressWarnings("restricted")
 final class NativeTexts {
-    private static final MethodHandle FILL_STRING_TENSOR = function(52, ADDRESS, ADDRESS, JAVA_LONG);
-    private static final MethodHandle GET_STRING_TENSOR_DATA_LENGTH = function(53, ADDRESS, ADDRESS);
-    private static final MethodHandle GET_STRING_TENSOR_CONTENT = function(54, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS,
+    private static final MethodHandle FILL_STRING_TENSOR = NativeApi.function(52, ADDRESS, ADDRESS, JAVA_LONG);
+    private static final MethodHandle GET_STRING_TENSOR_DATA_LENGTH = NativeApi.function(53, ADDRESS, ADDRESS);
+    private static final MethodHandle GET_STRING_TENSOR_CONTENT = NativeApi.function(54, ADDRESS, ADDRESS, JAVA_LONG,
+            ADDRESS,
             JAVA_LONG);
 
     private NativeTexts() {}
@@ -65,36 +61,13 @@ final class NativeTexts {
         }
     }
 
-    private static MethodHandle function(int place, MemoryLayout... arguments) {
-        var table = pointer("ai.onnxruntime.OnnxRuntime", "ortApiHandle", null)
-                .reinterpret((place + 1) * ADDRESS.byteSize());
-        return Linker.nativeLinker()
-                .downcallHandle(table.getAtIndex(ADDRESS, place), FunctionDescriptor.of(ADDRESS, arguments));
-    }
-
     private static MemorySegment value(OnnxTensor tensor) {
-        return pointer("ai.onnxruntime.OnnxTensorLike", "nativeHandle", tensor);
+        return NativeApi.pointer("ai.onnxruntime.OnnxTensorLike", "nativeHandle", tensor);
     }
 
-    private static MemorySegment pointer(String type, String name, @Nullable Object owner) {
-        try {
-            var field = Class.forName(type).getDeclaredField(name);
-            field.setAccessible(true);
-            return MemorySegment.ofAddress(field.getLong(owner));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this version of ONNX Runtime has no " + type + "." + name, e);
-        }
-    }
-
-    /** The functions return a null pointer, unless their arguments do not fit the tensor. */
+    /** The functions succeed, unless their arguments do not fit the tensor. */
     private static void call(MethodHandle function, Object... arguments) {
-        Object status;
-        try {
-            status = function.invokeWithArguments(arguments);
-        } catch (Throwable e) {
-            throw new IllegalStateException("ONNX Runtime cannot be called", e);
-        }
-        if (!MemorySegment.NULL.equals(status)) {
+        if (!NativeApi.call(function, arguments)) {
             throw new IllegalStateException("ONNX Runtime does not copy the texts of a tensor");
         }
     }
