@@ -106,7 +106,7 @@ class ClientsIT {
             browser.click("34.73");
             browser.shows("Found in the column text. <b>Total 34,73");
             browser.click("To check");
-            browser.shows("warning b Total 99,10");
+            browser.shows("Confirmation b Total 99,10", "to check: amount was not found in the row");
             browser.click("34.73");
             browser.shows("Not found in the text", "swarm task retry marked --item 2");
             assertEquals(List.of(), browser.errors());
