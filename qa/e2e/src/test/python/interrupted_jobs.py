@@ -303,6 +303,9 @@ def killed() -> None:
     """A swarm that does not answer, and then is killed with its command."""
     words = [*rows(150, "killed"), "--yes"]
     with holding(r"row-1\d\d", *words) as first:
+        # An answer that is still on its way to the ledger would be paid again, like a call under way.
+        first.shows("task: ")
+        first.runs_until("100 rows", lambda: any(part.get("done") == "100/150" for part in task(first.task()).get("status", {}).get("subtasks", [])))
         process = swarm_process()
         os.kill(process, signal.SIGSTOP)
         first.type("\x03")
@@ -313,7 +316,8 @@ def killed() -> None:
     assert task(first.task())["spec"]["suspend"]
     print("calls of the killed job before its command ran again:", len(Provider.calls) - before)
     assert first.task() in swarm(*words)
-    assert len(set(Provider.calls)) == 150 and Provider.calls.count("row-0") == 1 and Path("table.xlsx").exists()
+    assert len(set(Provider.calls)) == 150 and Path("table.xlsx").exists()
+    assert all(Provider.calls.count(f"row-{row}") == 1 for row in range(100)), sorted(Provider.calls)
 
 
 def stops() -> None:
