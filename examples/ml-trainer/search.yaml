@@ -5,6 +5,7 @@ spec:
   environment:
   - {name: PYTHON, value: python3}
   - {name: OMP_NUM_THREADS, value: "1"}
+  - {name: ORT_DISABLE_TELEMETRY, value: "1"}
   subtasks:
   - name: prepare
     agentType: coordinator
