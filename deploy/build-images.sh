@@ -44,7 +44,7 @@ maven() { # FOLDER ARGUMENT...: in a container if this machine has no Maven or n
     [[ $engine != docker || $(docker info) != *rootless* ]] || user=()
     mkdir -p "$HOME/.m2"
     "$engine" run --rm "${user[@]}" --security-opt label=disable -v "$1:/project" -v "$HOME/.m2:/var/maven/.m2" -e MAVEN_CONFIG=/var/maven/.m2 \
-      -w /project docker.io/library/maven:3.9-eclipse-temurin-25 mvn -B -q -Duser.home=/var/maven "${@:2}"
+      -w /project docker.io/library/maven:3.10-eclipse-temurin-25 mvn -B -q -Duser.home=/var/maven "${@:2}"
   fi
 }
 

@@ -38,6 +38,8 @@ jobs:
       - name: Follow the README with the system's bash
         run: |
           brew install openssl@3
+          . .ci/programs
+          need_maven
           export PATH=/bin:$PATH
           sudo bash -c 'for address in 127.{16..18}.1.{1..100}; do ifconfig lo0 alias $address up; done'
           ./swarm up --detach -f examples/hivemind-cluster.yaml

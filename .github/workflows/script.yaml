@@ -45,8 +45,14 @@ jobs:
           java-version: 25
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -54,7 +60,7 @@ jobs:
         uses: actions/cache/restore@v4
         with:
           path: ~/.cache/swarm-*
-          key: programs-${{ hashFiles('.ci/programs', 'qa/kube/**') }}
+          key: programs-${{ hashFiles('.ci/programs', '.python-version', 'qa/kube/**') }}
           restore-keys: programs-
       - id: maven
         uses: actions/cache/restore@v4

@@ -13,8 +13,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "fix"))
-from programs import CHECKOUT, Stop  # noqa: E402
-from provider import Reply, Request, follow, serving  # noqa: E402
+from programs import CHECKOUT, Stop
+from provider import Reply, Request, follow, serving
 
 __all__ = ["TIMED_OUT", "TIMEOUT_SECONDS", "Jobs", "Ran", "Stop", "provided"]
 

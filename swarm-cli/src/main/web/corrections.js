@@ -74,7 +74,7 @@ customElements.define('cell-editor', class extends HTMLElement {
   connectedCallback() {
     const field = this.querySelector('[name=value]');
     if (!(field instanceof HTMLElement)) return;
-    this.onkeydown = event => {
+    this.onkeydown = (/** @type {KeyboardEvent} */ event) => {
       if (event.key !== 'Enter' || event.target !== field || event.isComposing || event.shiftKey) return;
       event.preventDefault();
       this.querySelector('form')?.requestSubmit();

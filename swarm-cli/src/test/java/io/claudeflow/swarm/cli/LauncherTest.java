@@ -183,13 +183,13 @@ class LauncherTest {
         var ran = bash(Map.of("PATH", folder.resolve("bin").toString()), "jdk=/x require_maven");
         assertEquals(1, ran.exit());
         assertEquals(
-                "swarm: Maven is needed to build and there is no 'mvn' on the PATH; install Maven 3.8.7 or newer and run "
+                "swarm: Maven is needed to build and there is no 'mvn' on the PATH; install Maven 3.10 or newer and run "
                         + "this again\n",
                 ran.err());
     }
 
     @ParameterizedTest
-    @CsvSource({"3.8.7,0", "3.9.11,0", "4.0.0-rc-5,0", "3.6.3,1"})
+    @CsvSource({"3.10.0,0", "3.10.3,0", "4.0.0-rc-5,0", "3.9.16,1"})
     void mavenMustBeNewEnoughAndRunsOnTheJdkOfTheBuild(String maven, int exit)
             throws IOException, InterruptedException {
         script(folder.resolve("bin/mvn"), "[ $JAVA_HOME = /jdk25 ] && echo 'Apache Maven " + maven + " (abc)'");
