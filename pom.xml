@@ -42,56 +42,56 @@
     <!-- In every jar, so that the same sources make the same images. -->
     <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <errorprone.mode/>
     <vertx.version>5.2.3</vertx.version>
     <!-- It generates only the clients, because its servers do not compile with this Vert.x. -->
     <vertx-grpc-generator.version>5.0.7</vertx-grpc-generator.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <hazelcast.version>5.5.0</hazelcast.version>
-    <jackson.version>2.21.8</jackson.version>
-    <fabric8.version>7.5.2</fabric8.version>
+    <jackson.version>2.23.1</jackson.version>
+    <fabric8.version>7.9.0</fabric8.version>
     <kube-api-test.version>7.6.1</kube-api-test.version>
-    <josdk.version>5.2.3</josdk.version>
-    <ratis.version>3.3.0</ratis.version>
-    <protobuf.version>4.35.1</protobuf.version>
-    <cel.version>0.14.0</cel.version>
-    <nimbus.version>10.10</nimbus.version>
+    <josdk.version>5.5.0</josdk.version>
+    <ratis.version>3.3.1</ratis.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <cel.version>0.15.0</cel.version>
+    <nimbus.version>10.11.1</nimbus.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
-    <lit-html.version>3.3.1</lit-html.version>
+    <lit-html.version>3.3.2</lit-html.version>
     <uplot.version>1.6.30</uplot.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <prometheus.version>1.7.0</prometheus.version>
-    <opentelemetry.version>1.62.0</opentelemetry.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
-    <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <logback.version>1.6.10</logback.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <jbig2.version>3.0.5</jbig2.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <tika.version>3.3.3</tika.version>
-    <mime4j.version>0.8.15</mime4j.version>
+    <mime4j.version>0.8.16</mime4j.version>
     <poi.version>5.5.1</poi.version>
-    <log4j.version>2.24.3</log4j.version>
+    <log4j.version>2.26.1</log4j.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <commons-codec.version>1.22.1</commons-codec.version>
-    <commons-lang.version>3.21.0</commons-lang.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <commons-lang.version>3.22.0</commons-lang.version>
     <metadata-extractor.version>2.22.0</metadata-extractor.version>
     <thumbnailator.version>0.4.21</thumbnailator.version>
-    <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
-    <zstd.version>1.5.7-6</zstd.version>
+    <twelvemonkeys.version>3.15.3</twelvemonkeys.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <onnxruntime.version>1.28.0</onnxruntime.version>
     <djl.version>0.38.0</djl.version>
-    <mcp.version>2.2.0</mcp.version>
-    <ejml.version>0.44.0</ejml.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <mcp.version>2.2.1</mcp.version>
+    <ejml.version>0.46.1</ejml.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <archunit.version>1.5.0</archunit.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <!-- The tags of tests are explained in CONTRIBUTING.md. -->
     <excludedGroups>thorough,fault</excludedGroups>
     <!-- One short run of each main path. The profiles below run the other integration tests. -->
@@ -187,7 +187,7 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>1.1.0</version></dependency>
       <dependency><groupId>org.luaj</groupId><artifactId>luaj-jse</artifactId><version>3.0.1</version></dependency>
-      <dependency><groupId>dk.brics</groupId><artifactId>automaton</artifactId><version>1.12-4</version></dependency>
+      <dependency><groupId>dk.brics</groupId><artifactId>automaton</artifactId><version>1.13-1</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><version>${cel.version}</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>common</artifactId><version>${cel.version}</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId><version>${cel.version}</version></dependency>
@@ -198,10 +198,10 @@
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
-      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
+      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.9</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
       <dependency>
-        <groupId>com.github.codemonstur</groupId><artifactId>embedded-redis</artifactId><version>1.4.3</version>
+        <groupId>com.github.codemonstur</groupId><artifactId>embedded-redis</artifactId><version>1.4.4</version>
         <!-- Only the programs in it are used. -->
         <exclusions><exclusion><groupId>redis.clients</groupId><artifactId>jedis</artifactId></exclusion></exclusions>
       </dependency>
@@ -263,10 +263,21 @@
       <dependency><groupId>ai.djl.onnxruntime</groupId><artifactId>onnxruntime-engine</artifactId><version>${djl.version}</version></dependency>
       <dependency><groupId>ai.djl.huggingface</groupId><artifactId>tokenizers</artifactId><version>${djl.version}</version></dependency>
       <!-- DJL and S3Proxy need a newer one than protobuf brings. -->
-      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.1</version></dependency>
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>org.ejml</groupId><artifactId>ejml-core</artifactId><version>${ejml.version}</version></dependency>
       <dependency><groupId>org.ejml</groupId><artifactId>ejml-ddense</artifactId><version>${ejml.version}</version></dependency>
-      <dependency><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>2.6.0</version></dependency>
+      <dependency>
+        <groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>4.4.0</version>
+        <!-- The tests keep its objects in memory, and need none of the clients of its other stores. -->
+        <exclusions>
+          <exclusion><groupId>com.azure</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.github.openstack4j.core</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.github.openstack4j.core.connectors</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.google.cloud</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.apache.sshd</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><version>${awssdk.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-spi</artifactId><version>${awssdk.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-client-spi</artifactId><version>${awssdk.version}</version></dependency>
@@ -282,14 +293,14 @@
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin>
-          <artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version>
+          <artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <argLine>${jvm.opens} ${jvm.short}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -306,7 +317,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-failsafe-plugin</artifactId><version>3.5.6</version>
+          <artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <argLine>${jvm.opens} ${jvm.short}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -324,12 +335,12 @@
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.9.1</version></plugin>
         <plugin><groupId>io.fabric8</groupId><artifactId>crd-generator-maven-plugin</artifactId><version>${fabric8.version}</version></plugin>
-        <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.2</version></plugin>
+        <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>5.1.14</version></plugin>
         <plugin>
-          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
           <configuration>
             <java>
               <eclipse><version>4.41</version><file>${maven.multiModuleProjectDirectory}/config/eclipse-java.xml</file></eclipse>
@@ -342,7 +353,13 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId><version>3.2.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions><execution><goals><goal>enforce</goal></goals></execution></executions>
+        <configuration><rules><requireMavenVersion><version>3.10</version></requireMavenVersion></rules></configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
         <executions><execution><goals><goal>select-jdk-toolchain</goal></goals></execution></executions>
         <configuration><version>[25,26)</version></configuration>
       </plugin>

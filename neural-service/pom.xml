@@ -39,7 +39,7 @@
     <plugins>
       <plugin>
         <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
-        <configuration><protocVersion>${protobuf.version}</protocVersion></configuration>
+        <configuration><protoc>${protobuf.version}</protoc></configuration>
         <executions><execution><goals><goal>generate</goal></goals></execution></executions>
       </plugin>
       <plugin>
@@ -49,8 +49,8 @@
             <!-- It signs the requests of mesh-kit's S3Storage. -->
             <ignoredUnusedDeclaredDependency>software.amazon.awssdk:http-auth-aws</ignoredUnusedDeclaredDependency>
           </ignoredUnusedDeclaredDependencies>
-          <!-- S3Proxy's store, which only tests use. -->
-          <ignoredUsedUndeclaredDependencies><dependency>org.apache.jclouds</dependency></ignoredUsedUndeclaredDependencies>
+          <!-- The types of S3Proxy's store, which only tests use. -->
+          <ignoredUsedUndeclaredDependencies><dependency>software.amazon.awssdk:s3</dependency></ignoredUsedUndeclaredDependencies>
         </configuration>
       </plugin>
     </plugins>

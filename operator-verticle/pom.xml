@@ -55,8 +55,8 @@
             <ignoredUnusedDeclaredDependency>software.amazon.awssdk:http-auth-aws</ignoredUnusedDeclaredDependency>
           </ignoredUnusedDeclaredDependencies>
           <ignoredUsedUndeclaredDependencies>
-            <!-- S3Proxy's store, in the version that it brings. -->
-            <dependency>org.apache.jclouds</dependency>
+            <!-- The types of S3Proxy's store, in the version that it brings. -->
+            <dependency>software.amazon.awssdk:s3</dependency>
           </ignoredUsedUndeclaredDependencies>
         </configuration>
       </plugin>

@@ -94,7 +94,7 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version>
+            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version>
             <executions>
               <execution>
                 <id>bill-of-materials</id><phase>prepare-package</phase><goals><goal>makeBom</goal></goals>
@@ -103,7 +103,7 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.0</version>
+            <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.11.0</version>
             <executions>
               <execution>
                 <id>licenses</id><phase>prepare-package</phase><goals><goal>add-third-party</goal></goals>

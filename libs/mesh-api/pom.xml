@@ -28,14 +28,14 @@
       <plugin>
         <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-          <jvmMavenPlugins>
-            <jvmMavenPlugin>
+          <protoc>${protobuf.version}</protoc>
+          <plugins>
+            <plugin kind="jvm-maven">
               <groupId>io.vertx</groupId><artifactId>vertx-grpc-protoc-plugin2</artifactId><version>${vertx-grpc-generator.version}</version>
               <mainClass>io.vertx.grpc.plugin.VertxGrpcGenerator</mainClass>
               <jvmArgs><jvmArg>--grpc-client</jvmArg></jvmArgs>
-            </jvmMavenPlugin>
-          </jvmMavenPlugins>
+            </plugin>
+          </plugins>
         </configuration>
         <executions><execution><goals><goal>generate</goal></goals></execution></executions>
       </plugin>

@@ -16,6 +16,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.memory.TaskData;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -27,12 +28,12 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.gaul.s3proxy.AuthenticationType;
 import org.gaul.s3proxy.S3Proxy;
-import org.jclouds.ContextBuilder;
-import org.jclouds.blobstore.BlobStoreContext;
+import org.gaul.s3proxy.auth.AuthenticationType;
+import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
 /** {@code /v1/artifacts}, with parts in Redis and in S3. */
 class ArtifactsIT {
@@ -94,10 +95,10 @@ class ArtifactsIT {
             throws Exception {
         Files.writeString(folder.resolve("accessKey"), "me");
         Files.writeString(folder.resolve("secretKey"), "secret");
-        try (var context = ContextBuilder.newBuilder("transient").credentials("a", "b").build(BlobStoreContext.class)) {
-            context.getBlobStore().createContainerInLocation(null, "bucket");
+        try (var blobs = new TransientNio2BlobStore()) {
+            blobs.createContainer("bucket");
             var s3 = S3Proxy.builder()
-                    .blobStore(context.getBlobStore())
+                    .blobStore(blobs)
                     .endpoint(URI.create("http://127.0.0.1:0"))
                     .awsAuthentication(AuthenticationType.AWS_V4, "me", "secret")
                     .build();
@@ -109,17 +110,14 @@ class ArtifactsIT {
                 gateway.awaitReady();
                 put(gateway, "/sub.a.1/1/0", FULL);
                 assertEquals(FULL, send(gateway, "GET", "/sub.a.1/1/0", "").body());
-                assertTrue(context.getBlobStore().blobExists("bucket", "files/team/demo/t/sub.a.1/1/0"));
+                assertTrue(blobs.blobExists("bucket", "files/team/demo/t/sub.a.1/1/0"));
                 deleteAll(gateway);
-                assertEquals(0, context.getBlobStore().countBlobs("bucket"));
+                assertEquals(0, blobs.list("bucket").contents().size());
 
-                var blobs = context.getBlobStore();
                 put(gateway, "/task/1/0", "own");
                 blobs.removeBlob("bucket", "files/team/demo/t/task/1/0");
-                blobs.putBlob("bucket",
-                        blobs.blobBuilder("files/old/first/t/task/1/0")
-                                .payload("saved".getBytes(StandardCharsets.UTF_8))
-                                .build());
+                blobs.putBlob(PutObjectRequest.builder().bucket("bucket").key("files/old/first/t/task/1/0").build(),
+                        new ByteArrayInputStream("saved".getBytes(StandardCharsets.UTF_8)));
                 assertEquals(404, send(gateway, "GET", "/task/1/0", "").statusCode());
                 gateway.restoreFrom("old/first");
                 gateway.restoreFrom("old/second");

@@ -33,10 +33,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.gaul.s3proxy.AuthenticationType;
 import org.gaul.s3proxy.S3Proxy;
-import org.jclouds.ContextBuilder;
-import org.jclouds.blobstore.BlobStoreContext;
+import org.gaul.s3proxy.auth.AuthenticationType;
+import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -266,10 +265,10 @@ class BackupTest {
         }).limit(17).toList());
         Files.writeString(secret.resolve("accessKey"), "me");
         Files.writeString(secret.resolve("secretKey"), "secret");
-        try (var context = ContextBuilder.newBuilder("transient").credentials("a", "b").build(BlobStoreContext.class)) {
-            context.getBlobStore().createContainerInLocation(null, "bucket");
+        try (var blobs = new TransientNio2BlobStore()) {
+            blobs.createContainer("bucket");
             var s3 = S3Proxy.builder()
-                    .blobStore(context.getBlobStore())
+                    .blobStore(blobs)
                     .endpoint(URI.create("http://127.0.0.1:0"))
                     .awsAuthentication(AuthenticationType.AWS_V4, "me", "secret")
                     .build();

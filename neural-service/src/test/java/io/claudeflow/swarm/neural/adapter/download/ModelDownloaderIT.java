@@ -9,26 +9,27 @@ import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import io.claudeflow.swarm.kit.transfer.S3Storage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.gaul.s3proxy.AuthenticationType;
 import org.gaul.s3proxy.S3Proxy;
-import org.jclouds.ContextBuilder;
-import org.jclouds.blobstore.BlobStoreContext;
+import org.gaul.s3proxy.auth.AuthenticationType;
+import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
 class ModelDownloaderIT {
     @Test
     void s3ChecksTheSignatureOfTheSecretAsItIsNow(@TempDir Path folder) throws Exception {
         var key = "team/größe 1+1.onnx";
-        try (var context = ContextBuilder.newBuilder("transient").credentials("a", "b").build(BlobStoreContext.class)) {
-            var blobs = context.getBlobStore();
-            blobs.createContainerInLocation(null, "models");
-            blobs.putBlob("models", blobs.blobBuilder(key).payload(new byte[]{7}).build());
+        try (var blobs = new TransientNio2BlobStore()) {
+            blobs.createContainer("models");
+            blobs.putBlob(PutObjectRequest.builder().bucket("models").key(key).build(),
+                    new ByteArrayInputStream(new byte[]{7}));
             var s3 = S3Proxy.builder()
                     .blobStore(blobs)
                     .endpoint(URI.create("http://127.0.0.1:0"))

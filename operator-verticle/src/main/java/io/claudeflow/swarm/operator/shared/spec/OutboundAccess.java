@@ -55,7 +55,10 @@ final class OutboundAccess {
                     .add(new VolumeBuilder().withName(VOLUME)
                             .withNewConfigMap()
                             .withName(ca.configMap())
-                            .addNewItem(Objects.requireNonNullElse(ca.key(), FILE), null, FILE)
+                            .addNewItem()
+                            .withKey(Objects.requireNonNullElse(ca.key(), FILE))
+                            .withPath(FILE)
+                            .endItem()
                             .endConfigMap()
                             .build());
             containers.forEach(container -> container.getVolumeMounts()

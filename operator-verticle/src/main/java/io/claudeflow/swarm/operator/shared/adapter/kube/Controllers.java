@@ -137,7 +137,7 @@ public final class Controllers {
     /** The SDK tells only its metrics when it has discarded the events of a deleted object's name. */
     private final class CleanupListener implements Metrics {
         @Override
-        public void cleanupDoneFor(ResourceID id, Map<String, Object> metadata) {
+        public void cleanupDone(ResourceID id, Map<String, Object> metadata) {
             var controller = String.valueOf(metadata.get(Constants.CONTROLLER_NAME));
             Objects.requireNonNull(reconcilers.get(controller), controller).queueIfPresent(id);
         }

@@ -8,8 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Keeps the API server's answers to this process's writes until the watch has caught up. Without it the next reconciliation would see the
  * old version and write the same again. Any thread.
  *
- * <p>The SDK's own cache forgets an answer when the watch delivers an older version. If it is set to compare versions, it fails for an object
- * that was deleted in the meantime.
+ * <p>The SDK's own cache keeps only the answers to the writes that the SDK makes.
  *
  * @param <T> the kind
  */
