@@ -72,9 +72,9 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <jbig2.version>3.0.5</jbig2.version>
     <pdfbox.version>3.0.8</pdfbox.version>
-    <tika.version>3.3.3</tika.version>
+    <tika.version>4.3.0</tika.version>
     <mime4j.version>0.8.16</mime4j.version>
-    <poi.version>5.5.1</poi.version>
+    <poi.version>6.0.1</poi.version>
     <log4j.version>2.26.1</log4j.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-codec.version>1.23.0</commons-codec.version>
@@ -211,25 +211,35 @@
       <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox-io</artifactId><version>${pdfbox.version}</version></dependency>
       <dependency><groupId>org.apache.pdfbox</groupId><artifactId>jbig2-imageio</artifactId><version>${jbig2.version}</version></dependency>
       <dependency><groupId>org.apache.pdfbox</groupId><artifactId>fontbox</artifactId><version>${pdfbox.version}</version></dependency>
-      <dependency><groupId>org.apache.tika</groupId><artifactId>tika-core</artifactId><version>${tika.version}</version></dependency>
-      <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-html-module</artifactId><version>${tika.version}</version></dependency>
+      <!-- Tika needs CommonMark only to read and write Markdown. -->
+      <dependency>
+        <groupId>org.apache.tika</groupId><artifactId>tika-core</artifactId><version>${tika.version}</version>
+        <exclusions><exclusion><groupId>org.commonmark</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency><groupId>org.apache.tika</groupId><artifactId>tika-encoding-detector-html</artifactId><version>${tika.version}</version></dependency>
+      <!-- Agents read the whole of a page, and not only its main article. -->
+      <dependency>
+        <groupId>org.apache.tika</groupId><artifactId>tika-parser-html-module</artifactId><version>${tika.version}</version>
+        <exclusions><exclusion><groupId>org.apache.tika</groupId><artifactId>tika-readability</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-core</artifactId><version>${mime4j.version}</version></dependency>
       <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-dom</artifactId><version>${mime4j.version}</version></dependency>
-      <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-text-module</artifactId><version>${tika.version}</version></dependency>
-      <!-- The exclusions are for formats that agents do not read, such as Access and PST, and for the schemas that only Visio needs. -->
+      <dependency>
+        <groupId>org.apache.tika</groupId><artifactId>tika-parser-text-module</artifactId><version>${tika.version}</version>
+        <exclusions><exclusion><groupId>org.commonmark</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <!-- The exclusions are for formats that agents do not read, such as Access and PST. -->
       <dependency>
         <groupId>org.apache.tika</groupId><artifactId>tika-parser-microsoft-module</artifactId><version>${tika.version}</version>
         <exclusions>
           <exclusion><groupId>com.healthmarketscience.jackcess</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>com.pff</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>org.apache.poi</groupId><artifactId>poi-ooxml-full</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.tika</groupId><artifactId>tika-parser-miscoffice-module</artifactId><version>${tika.version}</version>
         <exclusions>
-          <exclusion><groupId>org.glassfish.jaxb</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>org.apache.tika</groupId><artifactId>tika-parser-xmp-commons</artifactId></exclusion>
         </exclusions>
       </dependency>

@@ -115,7 +115,7 @@
                   <excludedGroups>io\.claudeflow\.swarm</excludedGroups>
                   <licenseMergesUrl>${project.baseUri}../config/licenses/names.txt</licenseMergesUrl>
                   <!-- A library has to offer one of these. Each has its text in config/licenses/texts. -->
-                  <includedLicenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|CC0-1.0|EPL-2.0|MIT|MIT-0|MPL-1.1</includedLicenses>
+                  <includedLicenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|CC0-1.0|EPL-2.0|MIT|MIT-0</includedLicenses>
                   <failOnBlacklist>true</failOnBlacklist>
                   <failOnMissing>true</failOnMissing>
                   <fileTemplate>${maven.multiModuleProjectDirectory}/config/licenses/THIRD-PARTY.ftl</fileTemplate>

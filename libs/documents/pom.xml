@@ -15,6 +15,7 @@
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>fontbox</artifactId></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>jbig2-imageio</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.tika</groupId><artifactId>tika-core</artifactId></dependency>
+    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-encoding-detector-html</artifactId></dependency>
     <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-html-module</artifactId></dependency>
     <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-microsoft-module</artifactId></dependency>
     <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-miscoffice-module</artifactId></dependency>

@@ -161,6 +161,17 @@ class DocumentsTest {
     }
 
     @Test
+    void aFileMayHaveMoreEscapedCharactersThanJavaAllowsByDefault() throws IOException {
+        var xml = """
+                <?xml version="1.0"?><office:document xmlns:office="urn:oasis:names:tc:opendocument:xmlns:office:1.0"
+                 office:mimetype="application/vnd.oasis.opendocument.text"><office:body><office:text><text:p
+                 xmlns:text="urn:oasis:names:tc:opendocument:xmlns:text:1.0">%s</text:p></office:text></office:body></office:document>"""
+                .formatted("&amp;".repeat(100_001));
+        assertEquals(new Document.Text("&".repeat(100_001)),
+                read("a.fodt", xml.getBytes(StandardCharsets.UTF_8), false));
+    }
+
+    @Test
     void aFileThatExhaustsItsConverterHarmsNoOther() throws IOException {
         var sheet = "<table:table-row table:number-rows-repeated='16000'><table:table-cell table:number-columns-repeated='16000'>a</table:table-cell></table:table-row>";
         var bytes = new ByteArrayOutputStream();

@@ -1,13 +1,14 @@
 package io.claudeflow.swarm.documents.convert;
 
 import io.claudeflow.swarm.kit.text.TextDecoder;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
+import org.apache.tika.detect.html.HtmlEncodingDetector;
+import org.apache.tika.io.TikaInputStream;
 import org.apache.tika.metadata.Metadata;
-import org.apache.tika.parser.html.HtmlEncodingDetector;
+import org.apache.tika.parser.ParseContext;
 import org.apache.tika.utils.CharsetUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,10 @@ final class Encodings {
                 ? CharsetUtils.forName(declared)
                 : null;
         if (charset == null && html) {
-            charset = new HtmlEncodingDetector().detect(new ByteArrayInputStream(saved), new Metadata());
+            try (var in = TikaInputStream.get(saved)) {
+                var named = new HtmlEncodingDetector().detect(in, new Metadata(), new ParseContext());
+                charset = named.isEmpty() ? null : extended(named.getFirst().getCharset());
+            }
         }
         var unicode = TextDecoder.readAny(saved);
         // Text in another encoding is hardly ever valid Unicode, unless that encoding uses only the bytes of ASCII.
@@ -41,5 +45,15 @@ final class Encodings {
                 charset == null || western
                         ? WINDOWS
                         : charset.name().equals("GB2312") ? Charset.forName("GB18030") : charset);
+    }
+
+    /** Tika answers with these encodings also if a page names their extensions, which have more characters. */
+    private static Charset extended(Charset charset) {
+        return switch (charset.name()) {
+            case "GBK" -> Charset.forName("GB18030");
+            case "Shift_JIS" -> Charset.forName("windows-31j");
+            case "Big5" -> Charset.forName("Big5-HKSCS");
+            default -> charset;
+        };
     }
 }

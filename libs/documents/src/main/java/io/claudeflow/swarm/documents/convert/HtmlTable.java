@@ -7,8 +7,8 @@ import java.util.Map;
 
 /** Collects the cells of a table. A cell that spans several rows is repeated in each, so that every value stays in its column. */
 final class HtmlTable {
-    /** OpenDocument fills a row with one empty cell that is repeated up to the sheet's last column. */
-    private static final int MAX_SPAN = 1_000;
+    /** A merged cell may reach up to the last column or row of a sheet. */
+    static final int MAX_SPAN = 1_000;
 
     private final List<List<String>> rows = new ArrayList<>();
     private final Map<Integer, Span> spans = new HashMap<>();

@@ -11,6 +11,8 @@ import org.xml.sax.helpers.DefaultHandler;
 final class MarkdownHandler extends DefaultHandler {
     /** Begins an item of a list whose text has its label already. Unicode reserves this character for the internal use of programs. */
     static final String OWN_LABEL = "\uFDD0";
+    /** Fills what Tika would drop if it were empty. It is reserved too. */
+    static final String NO_TEXT = "\uFDD1";
 
     private static final Pattern NOT_DISPLAYED = Pattern.compile("(?i)(^|;)\\s*display\\s*:\\s*none");
     private static final Pattern INVISIBLE = Pattern
@@ -28,6 +30,8 @@ final class MarkdownHandler extends DefaultHandler {
     private final boolean html;
     /** What begins the next line that has text, such as the marks of a heading. */
     private String prefix = "";
+    /** A superscript has begun, and has had no text yet. */
+    private boolean raised;
     private int preformatted;
     private int unread;
     private int depth;
@@ -83,7 +87,7 @@ final class MarkdownHandler extends DefaultHandler {
                 links.push(new Link(attribute(attributes, "href"), attribute(attributes, "title"), out().length()));
             case "img" -> picture(attributes);
             case "div" -> beginSection(attribute(attributes, "class"));
-            case "sup" -> write("^");
+            case "sup" -> beginSuperscript();
             case "s", "strike", "del" -> write("~~");
             case "input" -> input(attributes);
             case "table" -> {
@@ -108,6 +112,7 @@ final class MarkdownHandler extends DefaultHandler {
             case "h1", "h2", "h3", "h4", "h5", "h6", "li" -> prefix = "";
             case "ul", "ol" -> lists.poll();
             case "pre" -> preformatted--;
+            case "sup" -> raised = false;
             case "a" -> endLink();
             case "s", "strike", "del" -> write("~~");
             case "table" -> endTable();
@@ -159,7 +164,17 @@ final class MarkdownHandler extends DefaultHandler {
         lists.push(number > 0 ? number + 1 : 0);
     }
 
+    private void beginSuperscript() {
+        if (html) {
+            write("^");
+        } else {
+            raised = true;
+        }
+    }
+
     private void beginSection(String kind) {
+        // Tika puts the text of a footnote inside the raised space that may stand before it.
+        raised = false;
         if (!html && (kind.equals("slide-content") || kind.matches("(slide-)?notes(-content)?"))) {
             out().breakLine(2);
             write(kind.equals("slide-content") ? "## Slide " + ++slides : "### Notes");
@@ -223,7 +238,7 @@ final class MarkdownHandler extends DefaultHandler {
 
     @Override
     public void characters(char[] chars, int start, int length) {
-        var text = new String(chars, start, length);
+        var text = new String(chars, start, length).replace(NO_TEXT, "");
         if (!html && text.contains(OWN_LABEL)) {
             prefix = prefix.replaceFirst("([0-9]+\\.|-) $", "");
             text = text.replace(OWN_LABEL, "");
@@ -248,7 +263,8 @@ final class MarkdownHandler extends DefaultHandler {
             rest = text.replaceFirst("^ +", "");
         }
         if (!rest.isBlank()) {
-            out().append(prefix + (hiddenFromDepth > 0 && !hiddenMarked ? "[hidden: " : ""));
+            out().append(prefix + (hiddenFromDepth > 0 && !hiddenMarked ? "[hidden: " : "") + (raised ? "^" : ""));
+            raised = false;
             hiddenMarked = hiddenFromDepth > 0;
             prefix = "";
         }

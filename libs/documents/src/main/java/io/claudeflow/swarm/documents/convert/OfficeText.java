@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,11 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.poi.poifs.filesystem.DirectoryEntry;
 import org.apache.tika.detect.DefaultDetector;
+import org.apache.tika.detect.Detector;
 import org.apache.tika.detect.EncodingDetector;
+import org.apache.tika.detect.EncodingResult;
 import org.apache.tika.exception.EncryptedDocumentException;
 import org.apache.tika.exception.TikaException;
 import org.apache.tika.extractor.EmbeddedDocumentExtractor;
 import org.apache.tika.io.TikaInputStream;
+import org.apache.tika.metadata.HttpHeaders;
 import org.apache.tika.metadata.Message;
 import org.apache.tika.metadata.Metadata;
 import org.apache.tika.metadata.Property;
@@ -86,7 +90,7 @@ final class OfficeText {
         var lower = name.toLowerCase(Locale.ROOT);
         MediaType type;
         try (var in = TikaInputStream.get(file)) {
-            type = PARSER.getDetector().detect(in, new Metadata());
+            type = PARSER.getDetector().detect(in, new Metadata(), new ParseContext());
         }
         if (DocumentKind.isSignedMail(name, FileVersion.of(file))) {
             return MediaType.parse("message/rfc822");
@@ -135,13 +139,14 @@ final class OfficeText {
             throws IOException {
         var metadata = new Metadata();
         metadata.set(TikaCoreProperties.CONTENT_TYPE_USER_OVERRIDE, type.toString());
-        metadata.set(Metadata.CONTENT_TYPE, type.toString());
+        metadata.set(HttpHeaders.CONTENT_TYPE, type.toString());
         boolean html = type.getSubtype().matches("html|epub.*");
         var handler = new MarkdownHandler(skipped, html, warnings);
         try {
-            var context = context(new EmbeddedFiles(skipped, attachments));
+            var context = context(new EmbeddedFiles(skipped, attachments, type.getSubtype().startsWith("epub")));
             if (type.equals(MediaType.TEXT_HTML)) {
-                context.set(EncodingDetector.class, (_, _) -> StandardCharsets.UTF_8);
+                context.set(EncodingDetector.class,
+                        (_, _, _) -> List.of(new EncodingResult(StandardCharsets.UTF_8, 1)));
             }
             Objects.requireNonNull(PARSER.getParsers().get(type)).parse(in, handler, metadata, context);
         } catch (EncryptedDocumentException e) {
@@ -177,7 +182,7 @@ final class OfficeText {
     }
 
     /** Outlook keeps the addresses apart from the names. */
-    private static String people(Metadata metadata, String names, Property addresses) {
+    private static String people(Metadata metadata, Property names, Property addresses) {
         var shown = String.join(", ", metadata.getValues(names));
         var missing = Stream.of(metadata.getValues(addresses))
                 .filter(address -> !shown.contains(address))
@@ -198,9 +203,6 @@ final class OfficeText {
 
     private static ParseContext context(EmbeddedFiles embedded) {
         var office = new OfficeParserConfig();
-        // These need far less memory than the default parsers.
-        office.setUseSAXDocxExtractor(true);
-        office.setUseSAXPptxExtractor(true);
         // The templates of slides have only prompts such as "Click to edit".
         office.setIncludeSlideMasterContent(false);
         office.setWriteSelectHeadersInBody(false);
@@ -209,28 +211,35 @@ final class OfficeText {
         var context = new ParseContext();
         context.set(OfficeParserConfig.class, office);
         context.set(Parser.class, PARSER);
+        // Without it, embedded files that have no name end in .bin, and pictures are not known as such.
+        context.set(Detector.class, PARSER.getDetector());
         context.set(HtmlMapper.class, IdentityHtmlMapper.INSTANCE);
         context.set(EmbeddedDocumentExtractor.class, embedded);
         return context;
     }
 
-    /** Saves the attachments of a mail, and names the embedded files of other documents. */
+    /**
+     * Saves the attachments of a mail, and names the embedded files of other documents.
+     *
+     * @param book Tika calls its cover a thumbnail, although it is no copy of a page
+     */
     private record EmbeddedFiles(SkippedContent skipped,
-            @Nullable Attachments attachments) implements EmbeddedDocumentExtractor {
-        private static InputStream content(InputStream stream) throws IOException {
-            if (stream instanceof TikaInputStream tika && tika.getOpenContainer() instanceof DirectoryEntry folder) {
+            @Nullable Attachments attachments, boolean book) implements EmbeddedDocumentExtractor {
+        private static InputStream content(TikaInputStream stream) throws IOException {
+            if (stream.getOpenContainer() instanceof DirectoryEntry folder) {
                 return new ByteArrayInputStream(OutlookFiles.asFile(folder));
             }
             return stream;
         }
 
         @Override
-        public boolean shouldParseEmbedded(Metadata metadata) {
+        public boolean shouldParseEmbedded(Metadata metadata, ParseContext context) {
             return true;
         }
 
         @Override
-        public void parseEmbedded(InputStream stream, ContentHandler handler, Metadata metadata, boolean outputHtml)
+        public void parseEmbedded(TikaInputStream stream, ContentHandler handler, Metadata metadata,
+                ParseContext context, boolean outputHtml)
                 throws IOException {
             var name = Objects.requireNonNullElse(metadata.get(TikaCoreProperties.RESOURCE_NAME_KEY), "");
             if (attachments != null) {
@@ -238,8 +247,8 @@ final class OfficeText {
                     skipped.picture(name);
                 }
             } else if (!name.matches("(?is)(.*/)?thumbnail[^/]*")
-                    && !"THUMBNAIL".equals(metadata.get(TikaCoreProperties.EMBEDDED_RESOURCE_TYPE))) {
-                if (String.valueOf(metadata.get(Metadata.CONTENT_TYPE)).startsWith("image/")) {
+                    && (book || !"THUMBNAIL".equals(metadata.get(TikaCoreProperties.EMBEDDED_RESOURCE_TYPE)))) {
+                if (String.valueOf(metadata.get(HttpHeaders.CONTENT_TYPE)).startsWith("image/")) {
                     skipped.picture(name);
                 } else {
                     skipped.file(name);

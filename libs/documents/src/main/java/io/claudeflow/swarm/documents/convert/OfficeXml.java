@@ -27,8 +27,8 @@ import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 
 /**
- * Rewrites what Tika would misread in an office file, in the converter's copy of it. Tika ignores merged and repeated cells, so that values end up
- * in other columns or are lost. It also reads 10⁶ as 106, and comments and deleted text as part of the text, and it loses the numbers of
+ * Rewrites what Tika would misread in an office file, in the converter's copy of it. Tika ignores merged cells, so that values end up
+ * in other columns. It also reads comments and deleted text as part of the text, and 10⁶ in OpenDocument as 106, and it loses the numbers of
  * clauses and the gaps in charts.
  */
 final class OfficeXml {
@@ -37,7 +37,6 @@ final class OfficeXml {
     private static final int MAX_PARSED_BYTES = 16 << 20;
     private static final String TOO_LONG = "the file is so long that the numbers of its paragraphs and the values of its charts may be missing or wrong; split it, or save it as a PDF";
     static final Pattern ANY = Pattern.compile("<");
-    private static final Pattern RAISED = Pattern.compile("baseline=\"[1-9]");
 
     private OfficeXml() {}
 
@@ -72,9 +71,6 @@ final class OfficeXml {
         var charts = new OfficeCharts(warnings);
         rewriteWord(root.resolve("word"), charts, warnings);
         for (var slide : parts(root.resolve("ppt/slides"), ".*")) {
-            if (mediaSubtype.contains("presentationml")) {
-                edit(slide, RAISED, OfficeXml::markSuperscripts);
-            }
             charts.rewrite(slide);
         }
         edit(root.resolve("content.xml"), ANY, xml -> rewriteOpenDocument(xml, root, warnings));
@@ -122,6 +118,7 @@ final class OfficeXml {
         OpenDocumentXml.rewrite(xml);
         OpenDocumentXml.markHiddenText(xml, warnings);
         OpenDocumentXml.markHiddenCells(xml, warnings);
+        OpenDocumentXml.keepMergedCells(xml);
     }
 
     /** The XML files in a folder whose names match that regular expression. */
@@ -160,14 +157,6 @@ final class OfficeXml {
     private static Document parse(Path part) throws IOException, SAXException {
         try (var in = Files.newInputStream(part)) {
             return XMLHelper.newDocumentBuilder().parse(in);
-        }
-    }
-
-    private static void markSuperscripts(Document slide) {
-        for (var properties : all(slide, "rPr")) {
-            if (count(properties.getAttribute("baseline")) > 1) {
-                all(properties.getParentNode(), "t").forEach(text -> text.setTextContent("^" + text.getTextContent()));
-            }
         }
     }
 

@@ -142,6 +142,33 @@ final class OpenDocumentXml {
         }
     }
 
+    /** Tika drops empty rows, and the empty cells at the end of a row. If these are merged with others, values would move to other columns. */
+    static void keepMergedCells(Document xml) {
+        for (var row : OfficeXml.all(xml, "table-row")) {
+            OfficeXml.children(row, "table-cell")
+                    .stream()
+                    .filter(cell -> OfficeXml.count(OfficeXml.attribute(cell, "number-rows-spanned")) > 1)
+                    .forEach(OpenDocumentXml::keep);
+            var covered = OfficeXml.children(row, "covered-table-cell");
+            // A column may be merged down to the last row of the sheet.
+            if (!covered.isEmpty()
+                    && OfficeXml.count(OfficeXml.attribute(row, "number-rows-repeated")) <= HtmlTable.MAX_SPAN) {
+                keep(row);
+                var cells = OfficeXml.children(row, "*");
+                cells.subList(0, cells.indexOf(covered.getLast()))
+                        .stream()
+                        .filter(cell -> "table-cell".equals(cell.getLocalName()))
+                        .forEach(OpenDocumentXml::keep);
+            }
+        }
+    }
+
+    /** Adds a character that is text to Tika, and that {@link MarkdownHandler} does not write. */
+    private static void keep(Element rowOrCell) {
+        rowOrCell.appendChild(rowOrCell.getOwnerDocument().createElementNS(TEXT, "text:span"))
+                .setTextContent(MarkdownHandler.NO_TEXT);
+    }
+
     private static boolean isHidden(Element rowOrColumn) {
         return OfficeXml.attribute(rowOrColumn, "visibility").matches("collapse|filter");
     }

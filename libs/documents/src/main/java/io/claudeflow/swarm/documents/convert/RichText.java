@@ -27,7 +27,8 @@ final class RichText {
                 .replaceAll(group("deleted"), "")
                 .replaceAll(NUMBER, "{{\\\\uc1\\\\u" + (short) MarkdownHandler.OWN_LABEL.charAt(0) + "?}$1{ }}")
                 .replaceAll(group("strike"), "{~~}$0{~~}")
-                .replaceAll(group("super"), "{^}$0")
+                // Tika marks raised text, but the number of a footnote has no text.
+                .replaceAll("(?=\\{[^{}]*\\\\chftn\\b)" + group("super"), "{^}$0")
                 .replaceAll("\\\\(nest)?cell(?![a-z]) ?", "{ | }")
                 .replaceAll("\\\\(nest)?row(?![a-z])", "\\\\par");
         if (DELETED.matcher(source).find()) {

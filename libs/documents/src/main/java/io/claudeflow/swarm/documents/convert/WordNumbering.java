@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** Writes the numbers of paragraphs into the text of one part of a Word file. Tika ignores styles and most restarts; bullets are left to it. */
+/** Writes the numbers of paragraphs into the text of one part of a Word file. Tika then writes none of its own; bullets are left to it. */
 final class WordNumbering {
     private static final Pattern PLACEHOLDER = Pattern.compile("%([1-9])");
 
@@ -48,7 +48,7 @@ final class WordNumbering {
         if (item.numbering().level(item.level()).format().equals("bullet")) {
             return;
         }
-        child(paragraph, "pPr").ifPresent(properties -> all(properties, "numPr").forEach(OfficeXml::remove));
+        WordXml.removeFromList(paragraph);
         if (!label.isBlank()) {
             WordXml.prepend(paragraph, label.strip() + " ");
         }

@@ -14,11 +14,10 @@ import org.w3c.dom.Node;
 /** Writes out as text what a Word file says through its formatting. See {@link OfficeXml}. */
 final class WordXml {
     static final Pattern NEEDS_REWRITING = Pattern.compile(
-            "gridSpan|gridBefore|oMath|superscript|vanish|:sym |\"Symbol\"|comment |note ");
+            "gridSpan|gridBefore|oMath|vanish|:sym |\"Symbol\"|comment |note ");
     static final Pattern HAS_FORM = Pattern.compile("checkBox|ddList|\"Wingdings\"");
-    /** What stands before a part of an equation, which is then put in brackets. */
-    private static final Map<String, String> MATH_OPERATORS = Map.of("num", "", "den", "/", "sup", "^", "sub", "_",
-            "rad", "√", "d", "");
+    /** What stands before an exponent or an index in an equation, which is then put in brackets. */
+    private static final Map<String, String> MATH_OPERATORS = Map.of("sup", "^", "sub", "_");
     /** Word stores the characters of symbol fonts in this private range of Unicode. */
     private static final int PRIVATE_USE = 0xF000;
 
@@ -30,7 +29,7 @@ final class WordXml {
                 .stream()
                 .filter(part -> String.valueOf(part.getNamespaceURI()).endsWith("/math")
                         && !part.getTextContent().isBlank())
-                .forEach(part -> enclose(part, operator + "(", ")")));
+                .forEach(part -> writeInLine(part, operator)));
         OfficeXml.all(xml, "rFonts")
                 .stream()
                 .filter(font -> OfficeXml.attribute(font, "ascii").equals("Symbol"))
@@ -38,15 +37,28 @@ final class WordXml {
         OfficeXml.all(xml, "sym")
                 .forEach(symbol -> replace(symbol,
                         symbol(OfficeXml.attribute(symbol, "font"), OfficeXml.attribute(symbol, "char"))));
-        OfficeXml.all(xml, "vertAlign")
-                .stream()
-                .filter(align -> OfficeXml.attribute(align, "val").equals("superscript"))
-                .forEach(align -> mark(align, "^", ""));
         OfficeXml.all(xml, "vanish")
                 .stream()
                 .filter(flag -> !OfficeXml.attribute(flag, "val").matches("0|false|off"))
                 .forEach(flag -> mark(flag, "[hidden: ", "]"));
         markNotes(xml);
+    }
+
+    /** Tika would not show where an exponent ends, or that it has one of its own. It leaves an element with another name alone. */
+    private static void writeInLine(Element script, String operator) {
+        enclose(script, operator + "(", ")");
+        script.getOwnerDocument().renameNode(script, script.getNamespaceURI(), element(script, "script").getTagName());
+    }
+
+    /** Takes a paragraph out of its list. The list 0 also overrides that of its style. */
+    static void removeFromList(Element paragraph) {
+        var properties = OfficeXml.child(paragraph, "pPr")
+                .orElseGet(
+                        () -> (Element) paragraph.insertBefore(element(paragraph, "pPr"), paragraph.getFirstChild()));
+        OfficeXml.all(properties, "numPr").forEach(OfficeXml::remove);
+        var list = element(paragraph, "numId");
+        list.setAttributeNS(paragraph.getNamespaceURI(), "w:val", "0");
+        properties.insertBefore(element(paragraph, "numPr"), properties.getFirstChild()).appendChild(list);
     }
 
     /** Whether the property at that path is present and not turned off. */

@@ -9,10 +9,10 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.poi.ss.usermodel.Comment;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellReference;
 import org.apache.poi.xssf.eventusermodel.XSSFSheetXMLHandler;
-import org.apache.poi.xssf.usermodel.XSSFComment;
 import org.jspecify.annotations.Nullable;
 import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
@@ -219,7 +219,7 @@ final class SheetCells extends XMLFilterImpl implements XSSFSheetXMLHandler.Shee
     }
 
     @Override
-    public void cell(@Nullable String cellReference, @Nullable String text, @Nullable XSSFComment comment) {
+    public void cell(@Nullable String cellReference, @Nullable String text, @Nullable Comment comment) {
         if (comment != null && comment.getString() != null) {
             notes.add("Comment on " + cellReference + ": " + comment.getString().getString());
         }

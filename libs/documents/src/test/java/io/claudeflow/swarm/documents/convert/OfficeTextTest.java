@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.poi.xslf.usermodel.XMLSlideShow;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
@@ -166,6 +168,51 @@ class OfficeTextTest {
                          xmlns:text="urn:oasis:names:tc:opendocument:xmlns:text:1.0"><office:body><office:spreadsheet><table:table table:name="March"
                         ><table:table-row table:number-rows-repeated="2"><table:table-cell table:number-columns-repeated="2"><text:p>5</text:p></table:table-cell
                         ><table:table-cell table:number-columns-repeated="16000"/></table:table-row></table:table></office:spreadsheet></office:body></office:document-content>"""));
+    }
+
+    @Test
+    void emptyMergedCellsOfOpenDocumentKeepValuesInTheirColumns() throws IOException {
+        // ^ begins a cell of two rows, - is its second half, and . is an empty cell.
+        var rows = Stream.of("^a b ^", "- . -", "c d ^", "e f - g", "h . ^i", "j . -")
+                .map(row -> Stream.of(row.split(" "))
+                        .map(cell -> cell.equals("-")
+                                ? "<table:covered-table-cell/>"
+                                : "<table:table-cell table:number-rows-spanned='%d'><text:p>%s</text:p></table:table-cell>"
+                                        .formatted(cell.startsWith("^") ? 2 : 1, cell.replaceAll("\\W", "")))
+                        .collect(Collectors.joining("", "<table:table-row>", "</table:table-row>")))
+                .collect(Collectors.joining());
+        assertEquals("""
+                | a | b | | |
+                | --- | --- | --- | --- |
+                | a |
+                | c | d |
+                | e | f |  | g |
+                | h |  | i |
+                | j |  | i |""", files.readFlatOpenDocument("", "<table:table>" + rows + "</table:table>"));
+    }
+
+    @Test
+    void anEquationKeepsItsFractionsBracketsAndExponents() throws IOException {
+        var math = "<m:f><m:num>@1</m:num><m:den>@2</m:den></m:f><m:d><m:e><m:sSup><m:e>@e</m:e><m:sup>"
+                + "<m:sSup><m:e>@x</m:e><m:sup>@2</m:sup></m:sSup></m:sup></m:sSup></m:e></m:d>";
+        assertEquals("(1)/(2)(e^(x^(2)))",
+                readWord("<w:p><m:oMath>" + math.replaceAll("@(.)", "<m:r><m:t>$1</m:t></m:r>") + "</m:oMath></w:p>"));
+    }
+
+    @Test
+    void aPageKeepsTheCharactersOfAnExtendedEncoding() throws IOException {
+        for (var page : List.of("windows-31j ①髙", "big5-hkscs 嘅", "gb18030 𠀀")) {
+            var encoding = page.split(" ")[0];
+            var html = "<meta charset=" + encoding.replace("gb18030", "gb2312") + ">" + page;
+            assertEquals(html, Encodings.decode(html.getBytes(encoding), null, true, files.warnings::add));
+        }
+    }
+
+    @Test
+    void anUnnamedPictureInRichTextIsReportedAsAPicture() throws IOException {
+        assertEquals("Logo", files.read("a.rtf",
+                "{\\rtf1\\ansi{\\fonttbl{\\f0 Arial;}}\\pard Logo{\\pict\\wmetafile8 010009000003000000000000}}"));
+        assertEquals(List.of("the model did not get 1 picture (embedded-0.wmf)"), files.warnings);
     }
 
     @Test

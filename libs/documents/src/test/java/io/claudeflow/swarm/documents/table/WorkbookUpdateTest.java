@@ -104,10 +104,17 @@ class WorkbookUpdateTest {
         return row.getCell(at.getCol(), Row.MissingCellPolicy.CREATE_NULL_AS_BLANK);
     }
 
+    /** A formula is shown in place of its result. */
+    private static String text(XSSFCell cell) {
+        var formatter = new DataFormatter();
+        formatter.setUseCachedValuesForFormulaCells(false);
+        return formatter.formatCellValue(cell);
+    }
+
     /** Exchanges the values of two cells. */
     private static void swap(XSSFSheet sheet, String one, String other) {
-        var texts = List.of(new DataFormatter().formatCellValue(cell(sheet, other)),
-                new DataFormatter().formatCellValue(cell(sheet, one)));
+        var texts = List.of(text(cell(sheet, other)),
+                text(cell(sheet, one)));
         for (int at = 0; at < 2; at++) {
             var cell = cell(sheet, at == 0 ? one : other);
             if (texts.get(at).matches("[0-9]+")) {
@@ -133,7 +140,7 @@ class WorkbookUpdateTest {
 
     private static String shown(XSSFCell cell) {
         var colour = cell.getCellStyle().getFillForegroundXSSFColor();
-        var text = new DataFormatter().formatCellValue(cell).replaceFirst("[:,].*", "");
+        var text = text(cell).replaceFirst("[:,].*", "");
         for (var mark : Mark.values()) {
             if (colour != null && ("FF" + mark.colour()).equals(colour.getARGBHex())) {
                 return text + "[" + mark + "]";
