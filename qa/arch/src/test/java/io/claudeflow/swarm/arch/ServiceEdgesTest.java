@@ -36,7 +36,7 @@ class ServiceEdgesTest {
             "operators of all releases start the model gateway with the neural service's image and a variable"));
 
     /** The classes of services that may load a class by its name, with the reason. */
-    private static final Map<String, String> LOAD_BY_NAME = Map.of(House.ROOT + ".neural.adapter.onnx.NativeTexts",
+    private static final Map<String, String> LOAD_BY_NAME = Map.of(House.ROOT + ".neural.adapter.onnx.NativeApi",
             "it reads a field of a library's class that is not public");
 
     static List<House.Module> services() {
