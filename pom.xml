@@ -96,6 +96,9 @@
     <excludedGroups>thorough,fault</excludedGroups>
     <!-- One short run of each main path. The profiles below run the other integration tests. -->
     <integration.tests>WalkingSkeletonIT,FirstJobsIT,ConsoleAccessIT,KnowledgeIT,MemoryGatewayIT,ModelsIT,AutoscalerIT,HivemindVerticleIT,GitHubContractIT,BranchesIT</integration.tests>
+    <!-- Failsafe does not read skipTests itself. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <sim.seeds>6</sim.seeds>
     <!-- A test is interrupted after the first time. If that does not end it, its module's JVM is killed after the second. -->
     <tests.timeout>5m</tests.timeout>
