@@ -9,7 +9,6 @@ import io.claudeflow.swarm.local.api.resource.Catalog;
 import io.claudeflow.swarm.local.api.resource.ResourceType;
 import io.claudeflow.swarm.local.api.resource.Surface;
 import io.claudeflow.swarm.local.api.rest.Call;
-import io.claudeflow.swarm.local.api.rest.Listing;
 import io.claudeflow.swarm.local.api.rest.Patching;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,8 +78,8 @@ final class ResourceRoutes {
             }
             case "DELETE" -> {
                 var options = bodies.optional(request.body(), request.contentType());
-                var deleted = verbs.deletion().deleteAll(call, verbs.listing().page(call).items(), options);
-                var page = new Listing.Page(deleted, 0, "", -1);
+                var page = verbs.listing().page(call);
+                verbs.deletion().deleteAll(call, page.items(), options);
                 yield document(OK, forms.page(call, form, page), call);
             }
             default -> throw notAllowed();

@@ -173,13 +173,12 @@ public final class Deletion {
                 .minusSeconds(meta.path("deletionGracePeriodSeconds").asLong(0));
     }
 
-    /** Deletes all selected objects; returns their previous states. */
-    public List<ObjectNode> deleteAll(Call call, List<ObjectNode> selected, ObjectNode options) {
+    /** Deletes all selected objects. */
+    public void deleteAll(Call call, List<ObjectNode> selected, ObjectNode options) {
         for (var object : selected) {
             var key = ObjectKey.of(call.type().stored(), object);
             delete(new Call(call.type(), key.namespace(), key.name(), "", call.query(), call.user(), call.userAgent(),
                     call.warnings()), options);
         }
-        return selected;
     }
 }
