@@ -205,7 +205,10 @@ public final class EtcdStore implements EntryStore {
      */
     @Override
     public Future<Optional<List<Stored>>> change(List<Step> steps) {
-        var change = changeOnce(steps);
+        // An etcd that has lost its data rejects the whole transaction for a lease from before. The second attempt gets new leases.
+        var change = changeOnce(steps).recover(cause -> EtcdCalls.refused(cause, GrpcStatus.NOT_FOUND)
+                ? changeOnce(steps)
+                : Future.failedFuture(cause));
         for (int run = 0; run < MAINTENANCE_RUNS; run++) {
             change = change.recover(cause -> EtcdCalls.isFull(cause)
                     ? tidied().compose(_ -> changeOnce(steps))

@@ -76,6 +76,26 @@ class EtcdStoreIT extends EntryStoreContract {
         assertEquals(400, askedByAnybody());
     }
 
+    @Test
+    void anExpiringEntryIsWrittenAtOnceAlthoughItsLeaseWasLostWithTheData() throws IOException {
+        var now = Instant.now();
+        var entry = Entry.first(new Value("text/plain", new byte[1]), Labels.NONE, "agent/a", now,
+                now.plus(Duration.ofHours(1)));
+        var id = new EntryId("leases", "entry");
+        try (var open = store(InstantSource.system())) {
+            open.insist(store -> store.write(id, entry, EntryStore.NONE));
+            server().close();
+            Files.move(folder().resolve("etcd"), folder().resolve("with-leases"));
+            server().restart();
+            open.insist(EtcdStore::probe);
+            assertTrue(open.ask(store -> store.write(id, entry, EntryStore.NONE)).isPresent());
+        }
+        Awaitility.await()
+                .ignoreExceptionsInstanceOf(SwarmException.class)
+                .until(() -> write("again", 1).version() > 0);
+        awaitTold("again");
+    }
+
     private OpenStore<EtcdStore> store(InstantSource clock) {
         return new OpenStore<>((vertx, _) -> new EtcdStore(vertx,
                 new StoreConfig(MemoryBackend.ETCD, server().address(), ServerProcess.PASSWORD, Duration.ofSeconds(5)),
