@@ -50,6 +50,7 @@
         <!-- The manual links to these, or uses them. -->
         <include>benchmarks/**</include>
         <include>qa/kube/README.md</include>
+        <include>qa/e2e/src/test/python/interrupted_jobs.py</include>
         <include>hivemind-service/src/main/java/**/DESIGN.md</include>
         <include>libs/mesh-api/src/main/protobuf/swarm/task/**</include>
         <include>neural-service/src/main/resources/**/download/pattern-v1.onnx</include>
