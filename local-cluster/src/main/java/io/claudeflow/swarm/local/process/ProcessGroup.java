@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * all its children.
  */
 public final class ProcessGroup {
+    private static final Duration KILL_DEADLINE = Duration.ofSeconds(5);
+
     private final Process process;
 
     private ProcessGroup(Process process) {
@@ -58,12 +60,23 @@ public final class ProcessGroup {
         }
         builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         try {
-            var process = builder.start();
-            ProcessRecord.write(record, process.toHandle());
-            return new ProcessGroup(process);
+            var started = new ProcessGroup(builder.start());
+            started.recordIn(record);
+            return started;
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.UNAVAILABLE,
                     "cannot start " + spec.command().getFirst() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Kills the process if that fails, as on a full disk: nobody could stop it later, and it would keep its ports and files. */
+    private void recordIn(Path record) throws IOException {
+        try {
+            ProcessRecord.write(record, process.toHandle());
+        } catch (IOException e) {
+            kill();
+            await(KILL_DEADLINE);
+            throw e;
         }
     }
 
