@@ -57,11 +57,14 @@ final class RaftServers {
      * leads with an outdated ledger.
      */
     private static List<RaftPeer> initialMembers(RaftConfig config, String peer) throws IOException {
+        var volume = new ReplicaVolume(config);
         RaftConfigurationProto stored;
         try {
-            stored = new ReplicaVolume(config).storedMembers();
+            stored = volume.storedMembers();
         } catch (InvalidProtocolBufferException damaged) {
-            // A member's volume with this damage was refused earlier. For a joining replica, Ratis reports it and reads the log.
+            // A member's volume with this damage was refused earlier. A joining replica gets its members from the log, but Ratis does
+            // not start beside a damaged file.
+            volume.deleteStoredMembers();
             return List.of();
         }
         if (stored.getPeersCount() == 0 && PeerIds.isFounder(peer)) {

@@ -171,10 +171,22 @@ final class ReplicaVolume {
 
     /** The group's members as this replica has last stored them, or none. Blocks on the disk. */
     RaftConfigurationProto storedMembers() throws IOException {
-        var file = groupFolder().resolve("current").resolve(VOTE + ".conf");
+        var file = membersFile();
         return Files.exists(file)
                 ? LogEntryProto.parseFrom(Files.readAllBytes(file)).getConfigurationEntry()
                 : RaftConfigurationProto.getDefaultInstance();
+    }
+
+    /** Blocks on the disk. */
+    void deleteStoredMembers() throws IOException {
+        LOG.atWarn()
+                .addKeyValue("file", membersFile())
+                .log("the stored members are damaged, and are read from the log");
+        Files.delete(membersFile());
+    }
+
+    private Path membersFile() {
+        return groupFolder().resolve("current").resolve(VOTE + ".conf");
     }
 
     private Path groupFolder() {
