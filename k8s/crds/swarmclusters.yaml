@@ -2175,7 +2175,7 @@ spec:
                       type: string
                     name:
                       description: The name by which tasks list it in their languageModels,
-                        for example openai/gpt-5-mini.
+                        for example openai/gpt-6-luna.
                       maxLength: 253
                       minLength: 1
                       type: string

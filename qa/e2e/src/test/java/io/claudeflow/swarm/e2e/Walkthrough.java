@@ -36,7 +36,7 @@ final class Walkthrough implements AutoCloseable {
         provider.reviewer = ExampleModel::review;
         provider.listedModels = List.of("scripted", ExampleModel.CHEAP, "scripted-strong");
         replace(MODEL, "scripted --key-env MODEL_KEY --endpoint " + provider.endpoint());
-        Map.of("openai/gpt-5-mini", ExampleModel.CHEAP, "anthropic/claude-sonnet-4-5", "scripted-strong")
+        Map.of("openai/gpt-6-luna", ExampleModel.CHEAP, "anthropic/claude-sonnet-5-6", "scripted-strong")
                 .forEach((shown, name) -> {
                     replace("--model " + shown,
                             "--model " + name + " --key-env MODEL_KEY --endpoint " + provider.endpoint());

@@ -79,7 +79,7 @@ public record ModelChoice(@Nullable String endpoint, @Nullable String model, @Nu
                 && name.equals(nameOf(endpoint, llm.path("model").textValue()));
     }
 
-    /** What a user types for that model, such as {@code openai/gpt-5-mini}. */
+    /** What a user types for that model, such as {@code openai/gpt-6-luna}. */
     static String nameOf(@Nullable String endpoint, @Nullable String model) {
         return PROVIDERS.entrySet()
                 .stream()

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record LanguageModelSpec(
-        @JsonPropertyDescription("The name by which tasks list it in their languageModels, for example openai/gpt-5-mini.") //
+        @JsonPropertyDescription("The name by which tasks list it in their languageModels, for example openai/gpt-6-luna.") //
         @Required @Size(min = 1, max = Patterns.MODEL_NAME_LENGTH) String name,
         @JsonPropertyDescription("Base URL of the provider, for example https://api.openai.com/v1. Default: the swarm runs a local model.") //
         @Nullable String endpoint,
