@@ -26,6 +26,11 @@ while [ $# -gt 0 ]; do
   shift
 done
 [ ${#names[@]} -gt 0 ] || names=("${services[@]}")
+if [[ ${names[*]} == *gpu* ]]; then
+  [ ${#names[@]} = 1 ] || die "neural-gpu has other jars and another base; build it alone"
+  [ "$platform" = linux/amd64 ] || die "ONNX Runtime supports GPUs only on linux/amd64; add --platform linux/amd64"
+  [ -n "$SWARM_BASE_IMAGE" ] || die "neural-gpu needs a base with CUDA 12 and cuDNN 9; name it in SWARM_BASE_IMAGE"
+fi
 find_engine
 work=$(folder_for_engine)
 trap 'rm -rf "$work"' EXIT
@@ -65,7 +70,6 @@ prepare_context() {
   rm -f "$app"/libs/embedded-redis-* "$app/licenses/notices/com.github.codemonstur.txt"
   sed /embedded-redis/d "$lib/../licenses/THIRD-PARTY.txt" >"$list"
   if [[ ${names[*]} == *gpu* ]]; then
-    [ ${#names[@]} = 1 ] || die "neural-gpu has other jars and another base; build it alone"
     jar=$(basename "$app"/libs/onnxruntime-[0-9]*.jar .jar)
     rm -f "$app/libs/$jar.jar"
     maven "$app" dependency:copy "-Dartifact=com.microsoft.onnxruntime:onnxruntime_gpu:${jar#*-}" -DoutputDirectory=libs

@@ -57,6 +57,11 @@ FROM memory-gateway AS autoscaler
 ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-XX:TieredStopAtLevel=1", "-cp", "@/app/classpath", "io.claudeflow.swarm.autoscaler.Main"]
 
 FROM app AS neural-gpu
+# ONNX Runtime would miss these libraries only when a model runs. The node supplies the driver.
+RUN for library in libcudart.so.12 libcublas.so.12 libcublasLt.so.12 libcurand.so.10 libcudnn.so.9; do \
+    /sbin/ldconfig -p | grep -qF "$library " \
+    || { echo "The base image lacks $library. Set SWARM_BASE_IMAGE to an Ubuntu with CUDA 12 and cuDNN 9." >&2; exit 1; }; \
+  done
 ENTRYPOINT ["/app/neural-or-gateway", "java", "@/app/jvm.args", "-cp", "@/app/classpath"]
 
 # The memory's servers, for clusters that cannot get their makers' images.

@@ -36,15 +36,19 @@ class DeployScriptIT {
     Path folder;
 
     private Command.Answer deploy(String variables, String options) {
+        return run(variables, "deploy-hivemind-operator.sh " + options);
+    }
+
+    private Command.Answer run(String variables, String command) {
         var script = """
                 mkdir bin lib licenses; cp -r "$1/deploy" "$1/k8s" "$1/LICENSE" .
                 echo --add-opens >lib/jvm.args; touch lib/one.jar licenses/THIRD-PARTY.txt
                 for name in kubectl docker podman kind k3d minikube; do echo "$2" >bin/$name; done; chmod +x bin/*
                 mkdir snap; cp -r bin snap
                 . deploy/images.sh
-                PATH=$PWD/bin:$PATH CALLS=$PWD/calls %s deploy/deploy-hivemind-operator.sh %s 2>&1
+                PATH=$PWD/bin:$PATH CALLS=$PWD/calls %s deploy/%s 2>&1
                 echo "exit $?"; cat calls
-                """.formatted(variables, options);
+                """.formatted(variables, command);
         return new Command(List.of("bash", "-c", script, "bash", LocalSwarm.REPOSITORY.toString(), STAND_IN), Map.of(),
                 folder).run();
     }
@@ -71,6 +75,13 @@ class DeployScriptIT {
     void imagesThatDoNotReachTheNodesStopTheInstallation(String variables, String cause) {
         var calls = deploy(variables, "").inOrder(cause, "exit 2");
         assertFalse(calls.contains("kubectl apply"), calls);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SWARM_BASE_IMAGE=cuda, linux/arm64, only on linux/amd64",
+        "SWARM_BASE_IMAGE=, linux/amd64, needs a base with CUDA 12 and cuDNN 9"})
+    void theImageForGpusRefusesAWrongBase(String variables, String platform, String cause) {
+        run(variables, "build-images.sh --platform " + platform + " neural-gpu").inOrder(cause, "exit 2");
     }
 
     @Test

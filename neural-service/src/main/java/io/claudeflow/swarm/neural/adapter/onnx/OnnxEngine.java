@@ -45,7 +45,7 @@ public final class OnnxEngine implements Engine {
             warmUp();
         } catch (SwarmException e) {
             throw new SwarmException(ErrorCode.UNAVAILABLE,
-                    "spec.neural.acceleration is gpu, but this pod cannot use one; choose cpu, or an image with CUDA. "
+                    "spec.neural.acceleration is gpu, but this pod cannot use one; choose cpu, or an image with CUDA 12 and cuDNN 9. "
                             + e.getMessage(),
                     e);
         }
@@ -54,9 +54,11 @@ public final class OnnxEngine implements Engine {
     /** Runs a tiny model. The first one of a process waits some tenths of a second for the native library. Blocks. */
     public void warmUp() {
         var graph = new GraphBuilder();
-        graph.output("y", graph.apply("Relu", graph.input("x", 1)), 1);
+        // On a GPU, a convolution needs cuDNN, which ONNX Runtime loads only when an operator uses it.
+        var kernel = graph.constant(Tensor.of("kernel", new float[4], 1, 1, 2, 2));
+        graph.output("y", graph.apply("Conv", graph.input("x", 1, 1, 3, 3), kernel), 1, 1, 2, 2);
         try (var session = open(graph.build())) {
-            session.run(List.of(Tensor.of("x", new float[1], 1)));
+            session.run(List.of(Tensor.of("x", new float[9], 1, 1, 3, 3)));
         }
     }
 
