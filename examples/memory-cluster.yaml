@@ -10,4 +10,3 @@ spec:
   memory:
     type: redis
     size: 64Mi              # when it is full, writes are refused and nothing is dropped
-    persistence: true       # entries survive a restart of Redis

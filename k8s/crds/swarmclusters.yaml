@@ -2279,8 +2279,7 @@ spec:
                     type: boolean
                   durability:
                     description: Whether a write is acknowledged at once (async) or
-                      when a majority has it (sync). Default sync with replication
-                      above 1 or persistence.
+                      when a majority has it (sync). Default sync.
                     enum:
                     - async
                     - sync
@@ -2315,8 +2314,8 @@ spec:
                     pattern: https?://[^\s]+
                     type: string
                   persistence:
-                    description: Whether entries survive a restart of the backend.
-                      Default false.
+                    description: Whether a new memory on redis or etcd has volumes,
+                      so that its entries survive a restart. Default true.
                     type: boolean
                   replication:
                     description: Copies of each entry, 1 to 9. Default 1.

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class RealUpgradeIT {
     private static final String INSTALL = "./deploy/deploy-hivemind-operator.sh";
     private static final String READY = "$KUBECTL -n upgrade wait --for=condition=Ready swarmcluster/research-swarm --timeout=5m";
+    private static final List<String> ENTRIES = List.of("team/plan", "team/reviews", "research/findings/2026");
 
     @AfterEach
     void cleanUp() {
@@ -97,6 +99,50 @@ class RealUpgradeIT {
                 .ok();
         assertEquals("hello",
                 RealCluster.swarm("task", "retry", "-n", "upgrade", "again", "--all", "--wait").ok().out().strip());
+    }
+
+    @Test
+    void aMemoryWithoutVolumesKeepsItsEntries() {
+        bash("$KUBECTL delete swarmclusters --all --all-namespaces; cd \"$SWARM_TEST_RELEASED\" && " + INSTALL).ok();
+        bash("kubectl create namespace upgrade").ok();
+        var copies = Map.of("single", 1, "triple", 3);
+        copies.forEach((name, count) -> {
+            bash("""
+                    set -e
+                    kubectl -n upgrade apply -f - <<'END'
+                    apiVersion: swarm.claudeflow.io/v1alpha1
+                    kind: SwarmCluster
+                    metadata: {name: %1$s}
+                    spec: {topology: mesh, replicas: 0, hiveMind: {replicas: 1}, neural: {enabled: false}, memory: {size: 64Mi, replication: %2$d}}
+                    END
+                    $KUBECTL -n upgrade wait --for=condition=Ready swarmcluster/%1$s --timeout=5m
+                    """
+                    .formatted(name, count)).ok();
+            ENTRIES.forEach(key -> memory(name, "put", key, "value of " + key));
+        });
+        assertEquals("", bash("kubectl -n upgrade get pvc -l component=memory -o name").ok().out(),
+                "the older release gives the memory no volumes");
+
+        bash(INSTALL).ok();
+        bash("while kubectl -n upgrade get pods -o 'jsonpath={..image}' | grep -q :0.0.1; do sleep 3; done").ok();
+        // A change of the size changes the template of the servers, as a later release with a newer Redis would.
+        bash("""
+                set -e
+                kubectl -n upgrade patch swarmcluster single --type=merge -p '{"spec": {"memory": {"size": "80Mi"}}}'
+                $KUBECTL -n upgrade wait --for=condition=MemoryOptionsReady=False swarmcluster/single --timeout=3m
+                $KUBECTL -n upgrade wait --for=condition=MemoryPersistent=False swarmclusters --all --timeout=3m
+                $KUBECTL -n upgrade wait --for=jsonpath='{.status.readyReplicas}'=3 statefulset/triple-memory --timeout=5m
+                $KUBECTL -n upgrade wait --for=condition=Ready swarmclusters --all --timeout=5m
+                """).ok();
+
+        copies.keySet()
+                .forEach(name -> ENTRIES.forEach(key -> assertEquals("value of " + key, memory(name, "get", key), name)));
+    }
+
+    private static String memory(String swarm, String... arguments) {
+        return RealCluster.swarm(Stream.of(List.of("memory"), List.of(arguments), List.of("-n", "upgrade", "--cluster", swarm))
+                .flatMap(List::stream)
+                .toArray(String[]::new)).ok().out().strip();
     }
 
     /** The component and the UID of each pod. */

@@ -50,7 +50,7 @@ abstract class TaskDataScenarios {
                 kubectl create namespace task-data
                 k apply -f - <<<'---
                 {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: data},
-                 spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 1}, memory: {size: 16Mi}}}'
+                 spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 1}, memory: {size: 16Mi, persistence: false}}}'
                 k wait --for=condition=Ready swarmcluster/data --timeout=3m
                 k wait --for=condition=MemoryReady swarmcluster/data --timeout=3m
                 """, "condition met", "condition met");

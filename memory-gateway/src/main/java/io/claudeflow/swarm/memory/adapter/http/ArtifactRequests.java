@@ -63,9 +63,9 @@ public final class ArtifactRequests {
         completed = persistent
                 ? DONE
                 : DONE.with(TaskData.WARNING_HEADER,
-                        "Artifacts and changes of files are lost when the memory restarts, because it has no volume; create the SwarmCluster with spec.memory.persistence: true"
+                        "Artifacts and changes of files are lost when the memory restarts, because it has no volume; create the SwarmCluster without spec.memory.persistence: false"
                                 + (backend.volume() == MemoryBackend.Volume.NEVER
-                                        ? " and spec.memory.type: redis."
+                                        ? ", and with spec.memory.type: redis."
                                         : "."));
     }
 

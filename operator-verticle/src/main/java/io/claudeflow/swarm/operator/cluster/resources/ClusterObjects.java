@@ -243,7 +243,12 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
      * another one with a lower ordinal is not ready. Null for a single pod: Kubernetes' default.
      */
     static @Nullable StatefulSetUpdateStrategy updates(int pods) {
-        return pods > 1 ? new StatefulSetUpdateStrategyBuilder().withType(OutdatedPods.ON_DELETE).build() : null;
+        return pods > 1 ? onDelete() : null;
+    }
+
+    /** The update strategy with which Kubernetes leaves the pods to {@link OutdatedPods}. */
+    static StatefulSetUpdateStrategy onDelete() {
+        return new StatefulSetUpdateStrategyBuilder().withType(OutdatedPods.ON_DELETE).build();
     }
 
     /** PodDisruptionBudget that lets at most one pod of a component be evicted at a time. */

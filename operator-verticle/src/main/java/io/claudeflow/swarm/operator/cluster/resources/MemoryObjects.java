@@ -96,7 +96,7 @@ public final class MemoryObjects {
                         copies > 1),
                         ClusterObjects.service(cluster, names.memoryGateway(), Labels.MEMORY_GATEWAY, "http",
                                 MeshPorts.MEMORY, false),
-                        statefulSet(wanted ? copies : 0, copies, server, volume, image(server, observed)),
+                        statefulSet(wanted ? copies : 0, copies, server, volume),
                         gateway(wanted ? gateways(cluster.getSpec()).orElse(Math.min(copies, GATEWAYS)) : 0, server,
                                 volume != null, observed.volumes().files()),
                         ClusterObjects.disruption(cluster, names.memoryGateway(), Labels.MEMORY_GATEWAY)));
@@ -106,9 +106,8 @@ public final class MemoryObjects {
         return desired;
     }
 
-    private HasMetadata statefulSet(int replicas, int copies, MemoryServer server, @Nullable Quantity volume,
-            String image) {
-        var pod = pod(Labels.MEMORY, container(server, image));
+    private HasMetadata statefulSet(int replicas, int copies, MemoryServer server, @Nullable Quantity volume) {
+        var pod = pod(Labels.MEMORY, container(server));
         boolean supervised = copies > 1 && server.backend() == MemoryBackend.REDIS;
         if (supervised) {
             pod.addToContainers(new RedisSupervisor(cluster, names, images, server).container());
@@ -123,7 +122,10 @@ public final class MemoryObjects {
                 ClusterObjects.podTemplate(labels, pod.build()),
                 volume == null ? List.of() : List.of(ClusterObjects.claim(cluster, Labels.MEMORY, volume)));
         set.getMetadata().getAnnotations().put(Labels.COPIES, String.valueOf(copies));
-        set.getSpec().setUpdateStrategy(ClusterObjects.updates(copies));
+        // Kubernetes would replace a single server without a volume at any change of its template, and so delete the entries. A member
+        // of Hazelcast runs classes of this release, so it has to be replaced together with the gateway.
+        boolean volatileServer = volume == null && server.backend() != MemoryBackend.HAZELCAST;
+        set.getSpec().setUpdateStrategy(volatileServer ? ClusterObjects.onDelete() : ClusterObjects.updates(copies));
         return set;
     }
 
@@ -134,21 +136,9 @@ public final class MemoryObjects {
                 .addToVolumes(PodParts.secret("credentials", names.memory()));
     }
 
-    /** A server that runs under the short name of the same image keeps that name, because a restart may lose its entries. */
-    private String image(MemoryServer server, ObservedResources observed) {
-        var image = images.memoryServer(server.backend());
-        var running = observed.memory();
-        if (running == null || running.getStatus() == null
-                || Objects.requireNonNullElse(running.getStatus().getReadyReplicas(), 0) == 0) {
-            return image;
-        }
-        var name = running.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage();
-        return image.equals("docker.io/library/" + name) ? name : image;
-    }
-
-    private Container container(MemoryServer server, String image) {
+    private Container container(MemoryServer server) {
         return new ContainerBuilder().withName(Labels.MEMORY)
-                .withImage(image)
+                .withImage(images.memoryServer(server.backend()))
                 .withImagePullPolicy(images.pullPolicy())
                 .withCommand(server.command())
                 .withArgs(server.arguments())
@@ -197,7 +187,7 @@ public final class MemoryObjects {
      * Number of pods with a copy of each entry. Fixed as long as there are entries, in pods or on volumes: every pod has to know the
      * number, and telling it takes a restart, which might lose the last copy.
      */
-    private static int copies(MemorySpec spec, ObservedResources observed) {
+    public static int copies(MemorySpec spec, ObservedResources observed) {
         var made = observed.memory();
         if (made == null) {
             return Objects.requireNonNullElse(spec.replication(), 1);
@@ -241,14 +231,19 @@ public final class MemoryObjects {
     }
 
     /**
-     * Whether backend, copies and persistence are still those in the spec. They stay as they were created: a StatefulSet's claim templates
-     * cannot change, and one backend cannot read another one's data.
+     * Whether backend and copies are still those in the spec, and the memory has no volumes that the spec refuses. They stay as they were
+     * created: a StatefulSet's claim templates cannot change, and one backend cannot read another one's data.
      */
     public static boolean asMade(SwarmCluster cluster, ObservedResources observed) {
         var spec = Objects.requireNonNullElse(cluster.getSpec().memoryOrDefault(), NOTHING_SAID);
         return backend(spec, ObservedResources.NOTHING) == backend(spec, observed)
                 && copies(spec, ObservedResources.NOTHING) == copies(spec, observed)
-                && (volume(spec, ObservedResources.NOTHING) == null) == (volume(spec, observed) == null);
+                && (hasVolumes(spec, ObservedResources.NOTHING) || !hasVolumes(spec, observed));
+    }
+
+    /** Whether the running memory has volumes, or else whether a new one gets them. */
+    public static boolean hasVolumes(MemorySpec spec, ObservedResources observed) {
+        return volume(spec, observed) != null;
     }
 
     /** Size of the volume; null: there is none. */
@@ -264,8 +259,8 @@ public final class MemoryObjects {
         }
         boolean kept = switch (backend(spec, observed).volume()) {
             case NEVER -> false;
-            case OPTIONAL -> Boolean.TRUE.equals(spec.persistence());
-            case WITH_COPIES -> Boolean.TRUE.equals(spec.persistence()) || copies(spec, observed) > 1;
+            case OPTIONAL -> !Boolean.FALSE.equals(spec.persistence());
+            case WITH_COPIES -> !Boolean.FALSE.equals(spec.persistence()) || copies(spec, observed) > 1;
         };
         return kept ? storage(spec) : null;
     }

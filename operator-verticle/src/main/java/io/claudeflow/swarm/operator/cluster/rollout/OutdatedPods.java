@@ -37,7 +37,19 @@ public final class OutdatedPods {
 
     /** Whether one of the pods still has to be replaced. */
     public static boolean remain(StatefulSet set, List<Pod> pods) {
-        return members(set, pods).stream().anyMatch(pod -> outdated(set, pod));
+        return !holdsOnlyCopy(set) && members(set, pods).stream().anyMatch(pod -> outdated(set, pod));
+    }
+
+    /** Whether the set's pod is outdated, and stays because its entries would be lost with it. */
+    public static boolean heldBack(StatefulSet set) {
+        var status = set.getStatus();
+        return status != null && holdsOnlyCopy(set) && Objects.requireNonNullElse(status.getReadyReplicas(), 0) > 0
+                && Objects.requireNonNullElse(status.getUpdatedReplicas(), 0) == 0;
+    }
+
+    /** Whether the set has one pod and no volume. That pod is replaced only if its server does not run. */
+    private static boolean holdsOnlyCopy(StatefulSet set) {
+        return leftToOperator(set) && replicas(set) == 1 && set.getSpec().getVolumeClaimTemplates().isEmpty();
     }
 
     /**
@@ -52,7 +64,7 @@ public final class OutdatedPods {
                 .filter(pod -> neverRan(set, pod)
                         || outdated(set, pod) && server(set, pod).anyMatch(OutdatedPods::isCrashLooping))
                 .toList();
-        if (!notRunning.isEmpty() || !leftToOperator(set)) {
+        if (!notRunning.isEmpty() || !leftToOperator(set) || holdsOnlyCopy(set)) {
             return notRunning;
         }
         if (members.size() < replicas(set) || members.stream().anyMatch(Pod::isMarkedForDeletion)) {

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.MemorySpec;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
+import io.claudeflow.swarm.operator.cluster.rollout.OutdatedPods;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
@@ -13,6 +14,7 @@ import io.claudeflow.swarm.operator.shared.pod.PodProblem;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Conditions of a SwarmCluster about its shared memory. */
 final class MemoryConditions {
@@ -46,15 +48,15 @@ final class MemoryConditions {
                             "Findings are kept in the memory; see the condition MemoryReady."));
         }
         var backend = MemoryObjects.backend(memory, observed);
-        if (backend.volume() == MemoryBackend.Volume.NEVER && Boolean.TRUE.equals(memory.persistence())) {
-            facts.add(ConditionState.no(ConditionCatalog.MEMORY_PERSISTENT, ConditionCatalog.NOT_SUPPORTED_BY_BACKEND,
-                    "spec.memory.persistence: " + backend.word()
-                            + " keeps entries in memory alone; they survive as long as one of their"
-                            + " copies does. Choose redis or etcd for a volume."));
-        }
+        persistent(memory, backend, observed).ifPresent(facts::add);
         var ignored = ignored(memory, backend);
         if (!MemoryObjects.asMade(cluster, observed)) {
             ignored.add("type, replication and persistence (the servers stay as they were made; " + BY_RESTORE + ")");
+        }
+        var servers = observed.memory();
+        if (servers != null && OutdatedPods.heldBack(servers)) {
+            ignored.add("the latest changes to its pod (the pod has the only copy of the entries; kubectl delete pod "
+                    + servers.getMetadata().getName() + "-0 applies the changes, and deletes the entries)");
         }
         if (MemoryObjects.cramped(memory, observed)) {
             ignored.add(
@@ -72,6 +74,26 @@ final class MemoryConditions {
                             + String.join(", ", ignored) + "."));
         }
         return facts;
+    }
+
+    /** Says why the memory has no volumes, unless its user has chosen that: by {@code persistence: false}, or by copies in Hazelcast. */
+    private static Optional<ConditionState> persistent(MemorySpec memory, MemoryBackend backend,
+            ObservedResources observed) {
+        if (Boolean.FALSE.equals(memory.persistence()) || MemoryObjects.hasVolumes(memory, observed)) {
+            return Optional.empty();
+        }
+        if (backend.volume() != MemoryBackend.Volume.NEVER) {
+            return Optional.of(ConditionState.no(ConditionCatalog.MEMORY_PERSISTENT, ConditionCatalog.NO_VOLUMES,
+                    "The memory was created without volumes, so its entries survive only as long as one of their copies"
+                            + " does. To move them to volumes, " + BY_RESTORE + "."));
+        }
+        return memory.persistence() == null && MemoryObjects.copies(memory, observed) > 1
+                ? Optional.empty()
+                : Optional.of(ConditionState.no(ConditionCatalog.MEMORY_PERSISTENT,
+                        ConditionCatalog.NOT_SUPPORTED_BY_BACKEND,
+                        "spec.memory.persistence: " + backend.word()
+                                + " keeps entries in memory alone; they survive as long as one of their"
+                                + " copies does. Choose redis or etcd for a volume."));
     }
 
     private static ConditionState ready(boolean serves, List<PodProblem> problems,

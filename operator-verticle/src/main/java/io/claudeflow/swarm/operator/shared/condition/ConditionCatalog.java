@@ -69,6 +69,7 @@ public final class ConditionCatalog {
     public static final String MEMORY_HAS_ROOM = "MemoryHasRoom";
     public static final String SERVING = "Serving";
     public static final String NOT_SUPPORTED_BY_BACKEND = "NotSupportedByBackend";
+    public static final String NO_VOLUMES = "NoVolumes";
     public static final String STORED = "Stored";
     public static final String NO_KEY = "NoKey";
     public static final String UNREADABLE = "Unreadable";

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.Golden;
+import io.claudeflow.swarm.operator.cluster.rollout.OutdatedPods;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What follows from {@code spec.memory.size} fits together for every size. */
@@ -54,11 +56,30 @@ class MemorySizesTest {
         assertTrue(old + size + size / 2 <= 3 * size, arguments.toString());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            memory: {}                                       | 1 | false
+            memory: {type: etcd}                             | 1 | false
+            hiveMind: {enabled: true}, memory: {size: 2Gi}   | 1 | false
+            memory: {type: hazelcast}                        | 0 | false
+            memory: {persistence: false}                     | 0 | true
+            memory: {type: etcd, persistence: false}         | 0 | true
+            """)
+    void aNewMemoryHasAVolumeOrKeepsItsOnlyPod(String spec, int volumes, boolean podStays) {
+        var set = statefulSet(spec);
+        assertEquals(volumes, set.getSpec().getVolumeClaimTemplates().size());
+        assertEquals(podStays, OutdatedPods.leftToOperator(set));
+    }
+
     private static long number(List<String> arguments, String name, long redisDefault) {
         return arguments.contains(name) ? Long.parseLong(arguments.get(arguments.indexOf(name) + 1)) : redisDefault;
     }
 
     private static Container server(String spec) {
+        return statefulSet(spec).getSpec().getTemplate().getSpec().getContainers().getFirst();
+    }
+
+    private static StatefulSet statefulSet(String spec) {
         var cluster = Serialization.unmarshal("""
                 metadata: {name: notes, namespace: lab, uid: 11111111-1111-1111-1111-111111111111}
                 spec: {topology: mesh, %s}
@@ -69,11 +90,6 @@ class MemorySizesTest {
                 .stream()
                 .filter(set -> set.getMetadata().getName().equals("notes-memory"))
                 .findFirst()
-                .orElseThrow()
-                .getSpec()
-                .getTemplate()
-                .getSpec()
-                .getContainers()
-                .getFirst();
+                .orElseThrow();
     }
 }

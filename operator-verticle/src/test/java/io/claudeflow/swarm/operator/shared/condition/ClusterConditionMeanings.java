@@ -52,6 +52,7 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NEU
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NOT_AVAILABLE;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NOT_BOUND;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NOT_SUPPORTED_BY_BACKEND;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_VOLUMES;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NOT_WRITTEN;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_KEY;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_LEADER;
@@ -188,6 +189,8 @@ final class ClusterConditionMeanings {
                     "The folder's disk is full, so new files are refused."),
             row(CLUSTER, MEMORY_PERSISTENT, "False", NOT_SUPPORTED_BY_BACKEND,
                     "Entries should survive a restart of the backend, but the hazelcast backend has no volumes."),
+            row(CLUSTER, MEMORY_PERSISTENT, "False", NO_VOLUMES,
+                    "The memory was created without volumes. A backup and a restore move its entries to volumes."),
             row(CLUSTER, NEURAL_READY, "True", SERVING, "The neural service is ready, and ModelsReady is True."),
             row(CLUSTER, NEURAL_READY, "False", WAITING_FOR_NEURAL, "The neural service has no ready pod."),
             row(CLUSTER, NEURAL_READY, "False", LOADING, "See the same reason under ModelsReady."),

@@ -239,12 +239,13 @@ public final class TaskCorrections {
             Lessons.attach(changes, content -> runs.getOrDefault(content, MissingNode.getInstance()), teacher);
             return changes;
         });
-        var backend = task.swarm().json().at("/spec/memory");
-        if (!backend.path("persistence").asBoolean() && backend.path("replication").asInt() <= 1) {
-            warnings.accept(
-                    "the memory of the SwarmCluster " + task.swarm().name() + " has no persistence, so its restart"
-                            + " loses your corrections; keep backups, or use a swarm with spec.memory.persistence");
-        }
+        task.swarm()
+                .json()
+                .at("/status/conditions")
+                .valueStream()
+                .filter(condition -> condition.path("type").asText().equals("MemoryPersistent"))
+                .forEach(condition -> warnings.accept("a restart of the memory of the SwarmCluster "
+                        + task.swarm().name() + " can lose your corrections. " + condition.path("message").asText()));
     }
 
     private Revision.Subject requireSubject(JsonNode run) {

@@ -24,7 +24,8 @@ public record MemorySpec(
         @Nullable Quantity size,
         @JsonPropertyDescription("Copies of each entry, 1 to 9. Default 1.") //
         @Min(1) @Max(9) @Nullable Integer replication,
-        @JsonPropertyDescription("Whether entries survive a restart of the backend. Default false.") //
+        @JsonPropertyDescription("Whether a new memory on redis or etcd has volumes, so that its entries survive a restart."
+                + " Default true.") //
         @Nullable Boolean persistence,
         @JsonPropertyDescription("Which entries the gateway's cache drops first; the backend never drops any."
                 + " Default LRU.") //
@@ -44,7 +45,7 @@ public record MemorySpec(
                 + " Default: no quota.") //
         @Nullable Quantity agentQuota,
         @JsonPropertyDescription("Whether a write is acknowledged at once (async) or when a majority has it (sync)."
-                + " Default sync with replication above 1 or persistence.") //
+                + " Default sync.") //
         @Nullable Durability durability,
         @JsonPropertyDescription("Size of each backend volume, for example 8Gi. Default 4 times size.") //
         @Nullable Quantity storage) {
