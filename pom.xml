@@ -220,6 +220,7 @@
         <exclusions><exclusion><groupId>org.commonmark</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>org.apache.tika</groupId><artifactId>tika-encoding-detector-html</artifactId><version>${tika.version}</version></dependency>
+      <dependency><groupId>org.apache.tika</groupId><artifactId>tika-ml-junkdetect</artifactId><version>${tika.version}</version></dependency>
       <!-- Agents read the whole of a page, and not only its main article. -->
       <dependency>
         <groupId>org.apache.tika</groupId><artifactId>tika-parser-html-module</artifactId><version>${tika.version}</version>

@@ -15,7 +15,8 @@
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>fontbox</artifactId></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>jbig2-imageio</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.tika</groupId><artifactId>tika-core</artifactId></dependency>
-    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-encoding-detector-html</artifactId></dependency>
+    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-encoding-detector-html</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.apache.tika</groupId><artifactId>tika-ml-junkdetect</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-html-module</artifactId></dependency>
     <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-microsoft-module</artifactId></dependency>
     <dependency><groupId>org.apache.tika</groupId><artifactId>tika-parser-miscoffice-module</artifactId></dependency>
@@ -39,10 +40,12 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
-          <!-- POI and ImageIO load these at run time. -->
+          <!-- POI, Tika and ImageIO load these at run time. -->
           <ignoredUnusedDeclaredDependencies combine.children="append">
             <dependency>org.apache.poi:poi-ooxml-lite</dependency>
             <dependency>org.apache.poi:poi-scratchpad</dependency>
+            <dependency>org.apache.tika:tika-encoding-detector-html</dependency>
+            <dependency>org.apache.tika:tika-ml-junkdetect</dependency>
             <dependency>org.apache.logging.log4j:log4j-to-slf4j</dependency>
             <dependency>org.apache.pdfbox:jbig2-imageio</dependency>
             <dependency>com.twelvemonkeys.imageio:imageio-webp</dependency>

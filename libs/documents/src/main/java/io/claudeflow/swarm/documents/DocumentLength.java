@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.documents;
 
-import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public final class DocumentLength {
                 case "pdf" -> depth < MAX_DEPTH ? ofPdf(bytes, depth) : opaque;
                 case "zip" -> depth < MAX_DEPTH ? ofZip(bytes, depth) : opaque;
                 case "doc" -> opaque;
-                default -> ofText(TextDecoder.readAny(bytes).text(), depth);
+                default -> ofText(Encodings.decode(bytes), depth);
             };
         } catch (IOException | IllegalArgumentException damagedOrEncrypted) {
             return opaque;

@@ -48,7 +48,7 @@ public final class DocumentReader implements Closeable {
     public Document read(String name, FileVersion file, Options options) throws IOException {
         var kind = DocumentKind.of(name, file);
         if (isPlain(kind, file, options)) {
-            return new Document.Text(plainText(name, file, options, warnings));
+            return new Document.Text(plainText(name, file, options));
         }
         var job = switch (kind) {
             case PDF -> options.takesPdf() ? Conversion.Job.PDF_CHECK : Conversion.Job.SECTIONS;
@@ -83,7 +83,7 @@ public final class DocumentReader implements Closeable {
         if (kind == DocumentKind.PICTURE) {
             return List.of(new Passage("", 0, "", true));
         } else if (isPlain(kind, file, options)) {
-            return List.of(new Passage("", 0, plainText(name, file, options, _ -> {}), false));
+            return List.of(new Passage("", 0, plainText(name, file, options), false));
         }
         var result = convert(Conversion.Job.SECTIONS, name, file);
         reserveOnce(result.textBytes());
@@ -96,11 +96,10 @@ public final class DocumentReader implements Closeable {
                 : kind == DocumentKind.PLAIN && !EncodedFile.mayBeIn(file);
     }
 
-    private String plainText(String name, FileVersion file, Options options, Consumer<String> problems)
-            throws IOException {
+    private String plainText(String name, FileVersion file, Options options) throws IOException {
         PlainText.checkSize(name, file);
         reserveOnce(file.size() + options.otherBytes());
-        return PlainText.read(name, file, problems);
+        return PlainText.read(name, file);
     }
 
     /** Extracts a range of pages from a PDF that {@link #read} has returned. Pages count from 0. The result can be sent only until the next call. */

@@ -1,9 +1,8 @@
 package io.claudeflow.swarm.documents;
 
-import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Reads a file that no parser is needed for. */
@@ -17,28 +16,25 @@ public final class PlainText {
     private PlainText() {}
 
     /** Throws IOException with a sentence that names the file and the cause. */
-    public static String read(String name, FileVersion file, Consumer<String> warnings) throws IOException {
+    public static String read(String name, FileVersion file) throws IOException {
         checkSize(name, file);
-        return decode(name, file, warnings);
+        return decode(name, file);
     }
 
     /** The same for a text that may be longer than the limit, because the {@link EncodedFile}s are still to be taken out of it. */
-    public static String readWithFiles(String name, FileVersion file, Consumer<String> warnings) throws IOException {
+    public static String readWithFiles(String name, FileVersion file) throws IOException {
         if (file.size() > MAX_BYTES_WITH_FILES || !EncodedFile.mayBeIn(file)) {
             checkSize(name, file);
         }
-        return decode(name, file, warnings);
+        return decode(name, file);
     }
 
-    private static String decode(String name, FileVersion file, Consumer<String> warnings) throws IOException {
-        var decoded = TextDecoder.readAny(file.bytes());
-        if (BINARY.matcher(decoded.text()).find()) {
+    private static String decode(String name, FileVersion file) throws IOException {
+        var text = Encodings.decode(file.bytes());
+        if (BINARY.matcher(text).find()) {
             throw new IOException(name + UNKNOWN_FORMAT);
         }
-        if (decoded.guessed()) {
-            warnings.accept("the file is not Unicode, and was read as Windows-1252");
-        }
-        return decoded.text();
+        return text;
     }
 
     static void checkSize(String name, FileVersion file) throws IOException {

@@ -29,6 +29,7 @@ import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AttachedFilesTest {
@@ -41,8 +42,12 @@ class AttachedFilesTest {
     private final DocumentReader reader = new DocumentReader(() -> true, warnings::add);
 
     private static byte[] zip(Map<String, byte[]> files) throws IOException {
+        return zip(files, Charset.forName("IBM850"));
+    }
+
+    private static byte[] zip(Map<String, byte[]> files, Charset names) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        try (var zip = new ZipOutputStream(bytes, Charset.forName("IBM850"))) {
+        try (var zip = new ZipOutputStream(bytes, names)) {
             for (var file : new TreeMap<>(files).entrySet()) {
                 zip.putNextEntry(new ZipEntry(file.getKey()));
                 zip.write(file.getValue());
@@ -88,6 +93,15 @@ class AttachedFilesTest {
                         .bytes());
         assertEquals(List.of("the model did not get 1 of the files inside it: more.zip/empty.pdf is empty",
                 "the model did not get 1 picture (logo.png)"), warnings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Shift_JIS,請求書.txt,株式会社山田商事", "GBK,三月份发票.txt,北京科技有限公司", "windows-1251,Счет на оплату.txt,ООО Ромашка"})
+    void namesAndTextsInTheEncodingOfTheirCountryAreRead(String encoding, String name, String text) throws IOException {
+        var charset = Charset.forName(encoding);
+        var zip = FileVersion.of(zip(Map.of(name, text.getBytes(charset)), charset));
+
+        assertEquals(List.of(new Passage(name, 0, text, false)), reader.passages("a.zip", zip, OPTIONS));
     }
 
     @Test

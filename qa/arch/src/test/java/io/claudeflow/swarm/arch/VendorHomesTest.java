@@ -42,9 +42,9 @@ class VendorHomesTest {
                 new Home(List.of("org.eclipse.jgit..", "org.apache.commons.compress.."),
                         List.of("..workspace.files", "..forges.adapter"),
                         "archives and patches are made in one place, and commits in another"),
-                new Home(
-                        List.of("org.apache.tika..", "org.apache.pdfbox..", "org.apache.james..", "com.drew..",
-                                "net.coobird.."),
+                new Home(List.of("org.apache.tika.."), List.of("..documents.convert..", "..documents.text"),
+                        "its parsers run in the converter, and its detector of encodings is called in one place"),
+                new Home(List.of("org.apache.pdfbox..", "org.apache.james..", "com.drew..", "net.coobird.."),
                         List.of("..documents.convert.."),
                         "a parser that fails must not take an agent with it"),
                 new Home(List.of("org.apache.poi.."),

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.task.table.ItemPattern;
 import io.claudeflow.swarm.cli.task.table.WrittenTable;
+import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -190,7 +191,7 @@ public final class ExtractDocuments implements Closeable {
     /** A zip file that is damaged or too large by itself is one document, whose row fails with the reason. */
     private void addZip(Path file, String zipName) throws IOException {
         try {
-            archives.add(new ZipArchive(file));
+            archives.add(new ZipArchive(file, Encodings::of));
         } catch (IOException damaged) {
             put(zipName, FileVersion.of(file), file);
             return;

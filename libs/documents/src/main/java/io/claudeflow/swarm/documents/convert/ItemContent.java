@@ -4,6 +4,7 @@ import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.documents.DocumentKind;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.PlainText;
+import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.ZipArchive;
 import java.io.IOException;
@@ -98,7 +99,7 @@ final class ItemContent {
                 case PLAIN -> {
                     var skipped = new SkippedContent();
                     var text = new EncodedAttachments(attachments, skipped, warn)
-                            .outOfText(PlainText.readWithFiles(name, FileVersion.of(file), warn));
+                            .outOfText(PlainText.readWithFiles(name, FileVersion.of(file)));
                     skipped.describe().ifPresent(content -> warn.accept("the model did not get " + content));
                     output.add(new Passage(label, 0, text, false), null);
                 }
@@ -127,7 +128,7 @@ final class ItemContent {
                 return 0;
             }
         }
-        try (var zip = new ZipArchive(file)) {
+        try (var zip = new ZipArchive(file, Encodings::of)) {
             return (long) zip.members().stream().mapToDouble(member -> member.file().size()).sum();
         } catch (IOException e) {
             throw new UnreadableException(
@@ -137,7 +138,7 @@ final class ItemContent {
 
     private void unpack(String prefix, Path archive, int depth) throws IOException {
         var file = Files.createTempFile(folder, "unpacked", "");
-        try (var zip = new ZipArchive(archive)) {
+        try (var zip = new ZipArchive(archive, Encodings::of)) {
             var members = zip.members();
             limits.addFiles(members.size());
             for (var member : members) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert;
 
+import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -54,8 +55,7 @@ final class MailText {
         // PowerShell saves text as UTF-16, and Notepad with a byte order mark.
         boolean marked = saved.length > 3 && (saved[2] == 0 || saved[3] == 0 || saved[0] == (byte) 0xEF);
         var bytes = marked
-                ? new ByteArrayInputStream(TextDecoder.plain(TextDecoder.readAny(in.readAllBytes()).text())
-                        .getBytes(StandardCharsets.UTF_8))
+                ? new ByteArrayInputStream(TextDecoder.plain(Encodings.decode(in.readAllBytes())).getBytes(StandardCharsets.UTF_8))
                 : in;
         var builder = new DefaultMessageBuilder();
         builder.setMimeEntityConfig(MimeConfig.copy(MimeConfig.PERMISSIVE)
@@ -108,7 +108,7 @@ final class MailText {
         out.breakLine(2);
         for (var name : HEADERS) {
             for (var field : message.getHeader().getFields(name)) {
-                var raw = TextDecoder.readAny(field.getRaw().toByteArray()).text();
+                var raw = Encodings.decode(field.getRaw().toByteArray());
                 out.append(name + ": "
                         + DecoderUtil
                                 .decodeEncodedWords(MimeUtil.unfold(raw.substring(raw.indexOf(':') + 1)),
@@ -186,7 +186,7 @@ final class MailText {
                 ? type.getCharset()
                 : null;
         try (var in = body.getInputStream()) {
-            var decoded = Encodings.decode(in.readAllBytes(), declared, html, warnings);
+            var decoded = TextDecoder.plain(Encodings.decode(in.readAllBytes(), declared));
             var text = html
                     ? OfficeText.ofHtml(new EncodedAttachments(attachments, skipped, warnings).outOfHtml(decoded),
                             skipped, warnings)
@@ -206,7 +206,7 @@ final class MailText {
             // A text file does not name its encoding itself.
             var content = declared != null && part.getMimeType().matches("text/(plain|csv|html)")
                     && name(part).matches("(?is).*\\.(txt|[ct]sv|html?)")
-                            ? new ByteArrayInputStream(Encodings.decode(in.readAllBytes(), declared, false, warnings)
+                            ? new ByteArrayInputStream(TextDecoder.plain(Encodings.decode(in.readAllBytes(), declared))
                                     .getBytes(StandardCharsets.UTF_8))
                             : in;
             attachments.add(name(part), content).ifPresentOrElse(name -> {

@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.documents.convert;
 
 import io.claudeflow.swarm.documents.DocumentKind;
+import io.claudeflow.swarm.documents.text.Encodings;
+import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -67,7 +69,7 @@ final class OfficeText {
         var skipped = new SkippedContent();
         var text = switch (type.getSubtype()) {
             case "html" -> ofHtml(new EncodedAttachments(attachments, skipped, warnings)
-                    .outOfHtml(Encodings.decode(Files.readAllBytes(file), null, true, warnings)), skipped, warnings);
+                    .outOfHtml(TextDecoder.plain(Encodings.decode(Files.readAllBytes(file)))), skipped, warnings);
             case "rfc822" -> {
                 try (var in = Files.newInputStream(file)) {
                     yield MailText.read(in, skipped, attachments, warnings);

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import io.claudeflow.swarm.documents.sheet.CellValue;
-import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.documents.text.Encodings;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -71,9 +71,9 @@ record CsvRows(char separator, List<Row> rows) {
         }
     }
 
-    /** Decodes UTF-8 and UTF-16, and anything else as Windows-1252. Throws IllegalArgumentException for a binary file. */
+    /** Throws IllegalArgumentException for a binary file. */
     static String decode(byte[] saved) {
-        return normalized(TextDecoder.readAny(saved).text());
+        return normalized(Encodings.decode(saved));
     }
 
     /** Unifies the ends of lines, and removes byte order marks. Throws IllegalArgumentException for the text of a binary file. */

@@ -1,11 +1,9 @@
 package io.claudeflow.swarm.documents.table;
 
-import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.documents.text.Encodings;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -49,7 +47,9 @@ public final class InputBatches {
             start = in.readNBytes(HEAD_SIZE);
         }
         long size = Files.size(file);
-        var head = new String(start, TextDecoder.charset(start));
+        // A file may begin with more ASCII than the detector looks at, and its rest is then most likely UTF-8.
+        var charset = Encodings.of(file, size > Encodings.EXAMINED_BYTES ? "UTF-8" : null);
+        var head = new String(start, charset);
         if (InputTable.isWorkbook(start, sheet) || size <= HEAD_SIZE || size <= MAX_FENCED_BYTES && isFenced(head)) {
             InputTable.require(size <= MAX_WORKBOOK_BYTES,
                     "a workbook is read in one piece, and this one has more than 1 GiB; save it as CSV");
@@ -57,7 +57,7 @@ public final class InputBatches {
             return;
         }
         try {
-            new InputBatches(notices, receiver).readText(file, charset(file, start, notices));
+            new InputBatches(notices, receiver).readText(file, charset);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -68,25 +68,6 @@ public final class InputBatches {
                 .filter(line -> !line.isBlank())
                 .limit(MarkdownFence.MAX_LINES_OF_PROSE + 1)
                 .anyMatch(line -> MarkdownFence.LINE.matcher(line).find());
-    }
-
-    private static Charset charset(Path file, byte[] start, Consumer<String> notices) throws IOException {
-        var unicode = TextDecoder.charset(start);
-        if (decodes(file, unicode)) {
-            return unicode;
-        }
-        var guessed = Charset.forName("windows-1252");
-        InputTable.noticeGuess(decodes(file, guessed), notices);
-        return guessed;
-    }
-
-    private static boolean decodes(Path file, Charset charset) throws IOException {
-        try (var text = new InputStreamReader(Files.newInputStream(file), charset.newDecoder())) {
-            text.transferTo(Writer.nullWriter());
-            return true;
-        } catch (CharacterCodingException e) {
-            return false;
-        }
     }
 
     private void readText(Path file, Charset charset) throws IOException {
@@ -192,7 +173,12 @@ public final class InputBatches {
         private boolean hasNext() throws IOException {
             if (next == end) {
                 next = 0;
-                end = Math.max(0, text.read(chunk));
+                try {
+                    end = Math.max(0, text.read(chunk));
+                } catch (CharacterCodingException e) {
+                    throw new IllegalArgumentException("a part of it does not have the encoding of its beginning;"
+                            + " save it as CSV UTF-8, or convert it with: iconv -f ENCODING -t UTF-8", e);
+                }
             }
             return next < end;
         }

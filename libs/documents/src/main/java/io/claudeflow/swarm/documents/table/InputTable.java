@@ -2,7 +2,6 @@ package io.claudeflow.swarm.documents.table;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -47,7 +46,7 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
     public static InputTable read(byte[] saved, @Nullable String sheet, int maxRows, Consumer<String> notices) {
         var table = isWorkbook(saved, sheet)
                 ? ofSheet(SheetRows.read(saved, sheet, maxRows, notices), notices)
-                : ofText(MarkdownFence.content(decode(saved, notices), notices), maxRows, notices);
+                : ofText(MarkdownFence.content(CsvRows.decode(saved), notices), maxRows, notices);
         require(!table.rows.isEmpty(), "it has no row below its header");
         require(table.rows.size() <= maxRows,
                 "it has more than " + maxRows
@@ -69,23 +68,6 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
         if (!holds) {
             throw new IllegalArgumentException(message);
         }
-    }
-
-    /** Windows-1252 has no character for five bytes, which Asian encodings often use. */
-    private static String decode(byte[] saved, Consumer<String> notices) {
-        var decoded = TextDecoder.readAny(saved);
-        var text = CsvRows.normalized(decoded.text());
-        if (decoded.guessed()) {
-            noticeGuess(text.indexOf('\uFFFD') < 0, notices);
-        }
-        return text;
-    }
-
-    /** @param fits whether Windows-1252 has a character for each byte */
-    static void noticeGuess(boolean fits, Consumer<String> notices) {
-        var advice = "save it as CSV UTF-8, or convert it with: iconv -f ENCODING -t UTF-8";
-        require(fits, "it is neither Unicode nor Windows-1252; " + advice);
-        notices.accept("the file is not Unicode, and was read as Windows-1252; if that is wrong, " + advice);
     }
 
     private static InputTable ofText(String text, int maxRows, Consumer<String> notices) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.documents.text.Encodings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,8 +156,8 @@ class OfficeTextTest {
                 """));
         assertEquals("Müller 5[hidden: 0]",
                 files.read("a.html", "<style>" + "p {}".repeat(10_000) + "</style>Müller 5<span hidden>0</span>"));
-        assertEquals("5 €",
-                Encodings.decode(new byte[]{'5', ' ', (byte) 0x80}, "iso-8859-1", false, files.warnings::add));
+        assertEquals("5 €", Encodings.decode(new byte[]{'5', ' ', (byte) 0x80}, "iso-8859-1"));
+        assertEquals("Müller", files.read("a.html", "<meta charset=iso-8859-1>Müller"));
     }
 
     @Test
@@ -204,7 +205,7 @@ class OfficeTextTest {
         for (var page : List.of("windows-31j ①髙", "big5-hkscs 嘅", "gb18030 𠀀")) {
             var encoding = page.split(" ")[0];
             var html = "<meta charset=" + encoding.replace("gb18030", "gb2312") + ">" + page;
-            assertEquals(html, Encodings.decode(html.getBytes(encoding), null, true, files.warnings::add));
+            assertEquals(html, Encodings.decode(html.getBytes(encoding)));
         }
     }
 

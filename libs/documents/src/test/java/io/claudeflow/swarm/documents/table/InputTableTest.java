@@ -34,17 +34,15 @@ class InputTableTest {
                         InputTable.read(text.getBytes(Charset.forName(charset)), null, 10, notices::add).rows(), text);
             }
         }
-        assertEquals(charset.startsWith("UTF"), !notices.removeIf(notice -> notice.contains("read as Windows-1252")));
         assertEquals(Collections.nCopies(6, "line 1 is left out as a title: Orders"), notices);
     }
 
-    @Test
-    void aTableInAnAsianEncodingIsRefused() {
-        var saved = "名前,住所\n佐藤,東京\n".getBytes(Charset.forName("Shift_JIS"));
-        assertEquals(
-                "it is neither Unicode nor Windows-1252; save it as CSV UTF-8, or convert it with: iconv -f ENCODING -t UTF-8",
-                assertThrows(IllegalArgumentException.class, () -> InputTable.read(saved, null, 10, notices::add))
-                        .getMessage());
+    @ParameterizedTest
+    @CsvSource({"Shift_JIS,名前,佐藤", "GBK,名称,北京科技有限公司", "windows-1251,Клиент,Иванов"})
+    void aTableInTheEncodingOfItsCountryIsRead(String charset, String heading, String cell) {
+        var saved = (heading + "\n" + cell + "\n").getBytes(Charset.forName(charset));
+        assertEquals(List.of("{\"" + heading + "\":\"" + cell + "\"}"),
+                InputTable.read(saved, null, 10, notices::add).rows());
     }
 
     @Test

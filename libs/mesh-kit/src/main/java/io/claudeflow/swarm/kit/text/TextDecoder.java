@@ -29,20 +29,7 @@ public final class TextDecoder {
         }
     }
 
-    /** @param guessed whether it was not Unicode */
-    public record Decoded(String text, boolean guessed) {}
-
-    /** As {@link #read}, but it takes anything else for Windows-1252. */
-    public static Decoded readAny(byte[] saved) {
-        try {
-            return new Decoded(read(saved), false);
-        } catch (SwarmException notUnicode) {
-            return new Decoded(new String(saved, Charset.forName("windows-1252")), true);
-        }
-    }
-
-    /** The encoding that {@link #read} tries. Of a long text, it needs only the first bytes, in an even number. */
-    public static Charset charset(byte[] saved) {
+    private static Charset charset(byte[] saved) {
         if (saved.length < 2 || saved.length % 2 != 0) {
             return StandardCharsets.UTF_8;
         }

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.workspace.files;
 
-import io.claudeflow.swarm.kit.text.TextDecoder;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -21,6 +22,7 @@ public final class ZipArchive implements Closeable {
             .compile("(?s)(.*/)?(__MACOSX/.*|\\.DS_Store|Thumbs\\.db|desktop\\.ini)");
 
     private final ZipFile zip;
+    private final Function<byte[], Charset> detector;
 
     /**
      * @param name as the archive has it, so it is no safe path, and may occur twice
@@ -37,25 +39,39 @@ public final class ZipArchive implements Closeable {
         }
     }
 
-    public ZipArchive(Path file) throws IOException {
+    /** @param detector tells the encoding of a text. Explorer writes names in the computer's code page, and Finder in UTF-8 without saying so */
+    public ZipArchive(Path file, Function<byte[], Charset> detector) throws IOException {
+        this.detector = detector;
         zip = ZipFile.builder().setPath(file).get();
     }
 
     public List<Member> members() {
-        return Collections.list(zip.getEntries())
-                .stream()
+        var entries = Collections.list(zip.getEntries());
+        var charset = charsetOfNames(entries);
+        return entries.stream()
                 .filter(entry -> !entry.isDirectory())
-                .map(entry -> new Member(name(entry),
+                .map(entry -> new Member(name(entry, charset),
                         new FileVersion(FileVersion.Mode.PLAIN, entry.getSize(), () -> open(entry))))
                 .filter(member -> !SYSTEM_FILE.matcher(member.name()).matches())
                 .toList();
     }
 
-    /** Explorer writes names in the code page of DOS, and Finder in UTF-8 without saying so. */
-    private static String name(ZipArchiveEntry entry) {
-        boolean dos = entry.getNameSource() == ZipArchiveEntry.NameSource.NAME
-                && TextDecoder.readAny(entry.getRawName()).guessed();
-        return (dos ? new String(entry.getRawName(), Charset.forName("IBM850")) : entry.getName()).replace('\\', '/');
+    /** One name may be too short to show its encoding, so the detector gets all of them. */
+    private Charset charsetOfNames(List<ZipArchiveEntry> entries) {
+        var names = new ByteArrayOutputStream();
+        entries.stream().filter(ZipArchive::lacksEncoding).forEach(entry -> {
+            names.writeBytes(entry.getRawName());
+            names.write('\n');
+        });
+        return detector.apply(names.toByteArray());
+    }
+
+    private static boolean lacksEncoding(ZipArchiveEntry entry) {
+        return entry.getNameSource() == ZipArchiveEntry.NameSource.NAME;
+    }
+
+    private static String name(ZipArchiveEntry entry, Charset charset) {
+        return (lacksEncoding(entry) ? new String(entry.getRawName(), charset) : entry.getName()).replace('\\', '/');
     }
 
     private InputStream open(ZipArchiveEntry entry) throws IOException {

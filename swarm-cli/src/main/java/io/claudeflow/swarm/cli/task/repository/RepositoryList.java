@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.task.repository;
 
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
 import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -47,7 +48,7 @@ public final class RepositoryList {
 
     /** Adds the address on each line. A # at the start of a line or after a blank begins a comment. Throws Invalid, also if there is none. */
     public void addFile(String name, byte[] saved) {
-        var lines = TextDecoder.plain(TextDecoder.readAny(saved).text())
+        var lines = TextDecoder.plain(Encodings.decode(saved))
                 .lines()
                 .map(line -> line.replaceFirst("(?s)(^|\\s)#.*", "").strip())
                 .toList();
