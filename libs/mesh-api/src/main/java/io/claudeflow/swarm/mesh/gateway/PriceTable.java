@@ -20,13 +20,25 @@ import org.jspecify.annotations.Nullable;
 /** The providers' list prices in dollars, which {@code config/prices/generate.py} has written. */
 record PriceTable(String date, List<Seller> providers) {
     /**
+     * The source lists many models by the beginning of their names. If a further version or size follows that beginning, the name belongs to another
+     * model, whose price is not known. A date, such as {@code -05-20} or {@code -2411}, is no version.
+     */
+    private static final String ANOTHER_MODEL = "(?<=\\d)(?<!\\d{4})\\d(?!\\d)|[-.]\\d{1,2}(?![\\da-z]|-\\d\\d(?!\\d))"
+            + "|-(?:lite|mini|nano|pro|max|ultra|image|tts)(?![a-z])";
+
+    /**
      * @param endpoint matches the beginning of the provider's URLs
      * @param resells the providers whose models it sells at their prices
      */
     record Seller(String id, String endpoint, List<String> resells, List<Model> models) {}
 
     /** @param rates empty: the price is not known */
-    record Model(Pattern names, List<Rate> rates) {}
+    record Model(Pattern names, List<Rate> rates) {
+        boolean has(String name) {
+            return names.matcher(name).find()
+                    && Pattern.compile("(?:" + names.pattern() + ")(?!" + ANOTHER_MODEL + ")").matcher(name).find();
+        }
+    }
 
     /** The price of all tokens of a call, from a date on, between two times of day in UTC, and above a length of the prompt. */
     record Rate(@Nullable LocalDate since, @Nullable LocalTime from, @Nullable LocalTime until, long above,
@@ -57,17 +69,23 @@ record PriceTable(String date, List<Seller> providers) {
     Optional<GatewayConfig.Price> find(String endpoint, String model, long inputTokens, Instant at) {
         var url = endpoint.toLowerCase(Locale.ROOT).replaceFirst("^(https://[^/?]+):443(?=[/?]|$)", "$1");
         var name = model.toLowerCase(Locale.ROOT);
+        // Some proxies write the date of a model without its hyphens.
+        return model(url, name).or(() -> model(url, name.replaceAll("-(20\\d\\d)(\\d\\d)(\\d\\d)(?!\\d)", "-$1-$2-$3")))
+                .stream()
+                .flatMap(listed -> listed.rates().reversed().stream())
+                .filter(rate -> rate.applies(inputTokens, at))
+                .findFirst()
+                .map(Rate::price);
+    }
+
+    private Optional<Model> model(String url, String name) {
         return providers.stream()
                 .filter(seller -> url.matches("(?:" + seller.endpoint() + ")([/?].*)?"))
                 .limit(1)
                 .flatMap(seller -> Stream.concat(Stream.of(seller), seller.resells().stream().flatMap(this::named)))
                 .flatMap(seller -> seller.models().stream())
-                .filter(listed -> listed.names().matcher(name).find())
-                .limit(1)
-                .flatMap(listed -> listed.rates().reversed().stream())
-                .filter(rate -> rate.applies(inputTokens, at))
-                .findFirst()
-                .map(Rate::price);
+                .filter(listed -> listed.has(name))
+                .findFirst();
     }
 
     private Stream<Seller> named(String id) {

@@ -12,9 +12,15 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -48,10 +54,13 @@ class PricesTest {
         "https://mine.openai.azure.com/openai/v1, gpt-5-mini, 1000, 2026-08-21T12:00:00Z, 0.25",
         "https://api.anthropic.com, claude-sonnet-4-5, 200000, 2026-08-21T12:00:00Z, 3",
         "https://api.anthropic.com, claude-sonnet-4-5, 200001, 2026-08-21T12:00:00Z, 6",
+        "https://api.anthropic.com, claude-sonnet-5-6, 1000, 2027-01-08T12:00:00Z, 2",
+        "https://api.anthropic.com, claude-haiku-4-5-20251001, 1000, 2027-01-08T12:00:00Z, 1",
+        "https://api.openai.com/v1, gpt-5-mini-20250807, 1000, 2026-08-21T12:00:00Z, 0.25",
         "https://api.openai.com/v1, o3, 1000, 2025-06-09T23:59:59Z, 10",
         "https://api.openai.com/v1, o3, 1000, 2025-06-10T00:00:00Z, 2",
-        "https://api.deepseek.com, deepseek-chat, 1000, 2026-08-21T16:29:59Z, 0.27",
-        "https://api.deepseek.com, deepseek-chat, 1000, 2026-08-21T16:30:00Z, 0.135"})
+        "https://api.deepseek.com, deepseek-chat, 1000, 2025-08-21T16:29:59Z, 0.27",
+        "https://api.deepseek.com, deepseek-chat, 1000, 2025-08-21T16:30:00Z, 0.135"})
     void theTableHasTiersDatesAndHours(String endpoint, String model, long input, Instant at, double dollars) {
         var known = find(endpoint, model, input, at).orElseThrow();
         assertEquals(dollars, known.price().input().doubleValue());
@@ -66,6 +75,38 @@ class PricesTest {
         "http://127.0.0.1:11434/v1, gpt-oss:120b-cloud", "https://api.perplexity.ai, sonar"})
     void anotherServerOrModelHasNoPrice(String endpoint, String model) {
         assertEquals(Optional.empty(), find(endpoint, model, 1, NOW));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"https://api.anthropic.com, claude-sonnet-5-99", "https://api.anthropic.com, claude-opus-4-10",
+        "https://api.anthropic.com, claude-haiku-4-5-1-20270101",
+        "https://bedrock-runtime.us-east-1.amazonaws.com, global.anthropic.claude-opus-4-8-1-v1:0",
+        "https://generativelanguage.googleapis.com/v1beta/openai, gemini-3.6-flash-nano"})
+    void aNewerModelDoesNotGetThePriceOfOneWithAShorterName(String endpoint, String model) {
+        assertEquals(Optional.empty(), find(endpoint, model, 1, NOW));
+    }
+
+    @Test
+    void eachModelOfTheManualHasAPrice() throws IOException {
+        var endpoints = Map.of("openai", OPENAI, "anthropic", "https://api.anthropic.com", "gemini",
+                "https://generativelanguage.googleapis.com/v1beta/openai", "openrouter", "https://openrouter.ai/api/v1");
+        // A command names the provider, and a manifest has its address. Placeholders are in capitals.
+        var named = Pattern.compile("(?:(?<![\\w/.-])(" + String.join("|", endpoints.keySet())
+                + ")/|endpoint: \"?(https://(?![\\w.]*example)[a-z0-9./]+)\"?[,\\s]+model: )([a-z][\\w./-]*\\w)");
+        var models = new HashSet<List<String>>();
+        try (var docs = Files.walk(Path.of("../../docs"))) {
+            for (var page : Stream.concat(docs, Stream.of(Path.of("../../README.md"), Path.of("../../examples/README.md")))
+                    .filter(file -> file.toString().endsWith(".md") && !file.toString().matches(".*/(adr|upgrading)/.*"))
+                    .toList()) {
+                named.matcher(Files.readString(page))
+                        .results()
+                        .forEach(found -> models.add(List.of(
+                                found.group(1) == null ? found.group(2) : Objects.requireNonNull(endpoints.get(found.group(1))), found.group(3))));
+            }
+        }
+        assertEquals(Set.copyOf(endpoints.values()), models.stream().map(List::getFirst).collect(Collectors.toSet()));
+        assertEquals(List.of(),
+                models.stream().filter(model -> find(model.getFirst(), model.getLast(), 1, NOW).isEmpty()).toList());
     }
 
     @Test
