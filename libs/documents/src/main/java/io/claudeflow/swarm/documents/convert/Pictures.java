@@ -30,12 +30,14 @@ import net.coobird.thumbnailator.util.exif.Orientation;
 
 /** Makes a picture fit what all providers take. One that fits already, and has no tags of a camera, stays as it is. */
 final class Pictures {
-    /** Anthropic's limits are the lowest: 8,000 pixels a side, and 5 MB in Base64. */
+    /** Anthropic's limits: 8,000 pixels a side, and 5 MB in Base64. */
     private static final int MAX_SIDE = 8_000;
+    /** OpenAI refuses more than 30,000 patches of 32 x 32 pixels, and LM Studio more than 5,120 x 5,120 pixels. A4 at 600 dpi has 35 million. */
+    private static final long MAX_PIXELS = 25_000_000;
     private static final long MAX_BYTES = 3_750_000;
     /** The photo of a phone may be followed by a video of a few seconds. */
     private static final long MAX_TAGGED_BYTES = 32 << 20;
-    /** Providers scale larger pictures down themselves, so a picture that is written again needs no more. */
+    /** Most providers scale larger pictures down themselves, so a picture that is written again needs no more. */
     private static final double MAX_WRITTEN_PIXELS = 8e6;
     /** A larger picture is decoded with only every second or third pixel, so that it fits the heap. */
     private static final double MAX_DECODED_PIXELS = 32e6;
@@ -119,13 +121,13 @@ final class Pictures {
         int height = reader.getHeight(0);
         var tags = tags(input);
         int frames = format.equals("jpeg") ? 1 : reader.getNumImages(true);
-        if (ACCEPTED.contains(format) && frames == 1 && Math.max(width, height) <= MAX_SIDE
-                && Files.size(input) <= MAX_BYTES
+        boolean fits = Math.max(width, height) <= MAX_SIDE && (long) width * height <= MAX_PIXELS;
+        if (ACCEPTED.contains(format) && frames == 1 && fits && Files.size(input) <= MAX_BYTES
                 && Stream.of(ExifDirectoryBase.class, XmpDirectory.class, IptcDirectory.class)
                         .allMatch(kind -> tags.getDirectoriesOfType(kind).isEmpty())) {
             return "image/" + format;
         }
-        if (format.equals("jpeg") && Math.max(width, height) <= MAX_SIDE && orientation(tags).isEmpty()
+        if (format.equals("jpeg") && fits && orientation(tags).isEmpty()
                 && Files.size(input) <= MAX_TAGGED_BYTES) {
             var plain = JpegTags.removed(Files.readAllBytes(input)).filter(bytes -> bytes.length <= MAX_BYTES);
             if (plain.isPresent()) {

@@ -95,6 +95,13 @@ class PicturesTest {
     }
 
     @Test
+    void aFineScanIsScaledEvenIfItsFileIsSmall() throws IOException {
+        var scan = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(4_961, 7_016, BufferedImage.TYPE_BYTE_BINARY), "png", scan);
+        assertEquals("image/png 2379x3363", prepare(scan.toByteArray()));
+    }
+
+    @Test
     void anUprightPhotoLosesItsTagsAndWhatFollowsItButKeepsEveryPixel() throws IOException {
         var plain = picture(4_000, 3_000, "jpeg");
         var upright = TURNED.replace("00060000", "00010000");
