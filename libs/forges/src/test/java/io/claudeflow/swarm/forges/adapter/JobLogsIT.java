@@ -116,6 +116,19 @@ class JobLogsIT {
             assertFalse(withToken.contains("/storage/6"), "also a redirect within the server gets no token");
         }
 
+        @ParameterizedTest
+        @ValueSource(booleans = {true, false})
+        void aJobBeyondItsTimeLimitHasFailedButNotOneThatAnotherFailureHasStopped(boolean mayReadChecks) {
+            answer(mayReadChecks ? Map.of() : Map.of("/check-runs", Response.error(403, "Resource not accessible")));
+            jobs.add(pull.tip(), 1, "slow").cancelled = "The job has exceeded the maximum execution time of 20m0s";
+            jobs.add(pull.tip(), 2, "linux").event = "pull_request";
+            var stopped = jobs.add(pull.tip(), 2, "macos");
+            stopped.event = "pull_request";
+            stopped.cancelled = "The operation was canceled.";
+
+            assertEquals(List.of("slow: the log of job 1", "linux: the log of job 2"), failed());
+        }
+
         @Test
         void aLogThatCannotBeHadSaysWhyAndOnlyARateLimitStopsTheCaller() {
             jobs.add(pull.tip(), 1, "lint");

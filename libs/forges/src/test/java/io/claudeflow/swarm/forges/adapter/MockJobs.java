@@ -29,6 +29,8 @@ final class MockJobs {
         String event = "push";
         boolean passed;
         boolean mayFail;
+        /** The annotation of a job that GitHub has cancelled; empty for any other job. */
+        String cancelled = "";
         /** The pipeline that it has triggered; 0 for a job with a script. */
         int downstream;
 
@@ -53,11 +55,13 @@ final class MockJobs {
 
     Optional<Response> answer(Request request) {
         var path = request.path();
-        int id = Integer.parseInt("0" + path.replaceFirst(".*/(?:jobs|runs|pipelines|storage)/(\\d+).*|.*", "$1"));
+        int id = Integer.parseInt("0" + path.replaceFirst(".*/(?:jobs|runs|check-runs|pipelines|storage)/(\\d+).*|.*", "$1"));
         var ofRun = latest().filter(job -> job.run == id);
         var ofCommit = latest().filter(job -> (path + request.parameter("head_sha")).contains(job.commit));
         return Optional.ofNullable(switch (path.replaceFirst(".*shop", "").replaceAll("\\p{XDigit}{40}|\\d+", "N")) {
             case "/commits/N/check-runs" -> server.page(request, "check_runs", ofCommit.map(MockJobs::onGitHub));
+            case "/check-runs/N/annotations" ->
+                server.page(request, Stream.of(Map.of("message", jobs.get(id - 1).cancelled)));
             case "/actions/runs" -> server.page(request, "workflow_runs", ofCommit.map(this::run).distinct());
             case "/actions/runs/N/jobs" -> server.page(request, "jobs", ofRun.map(MockJobs::onGitHub));
             case "/actions/jobs/N/logs" ->
@@ -90,7 +94,8 @@ final class MockJobs {
     }
 
     private static Map<String, ?> onGitHub(Job job) {
-        return Map.of("id", job.id, "name", job.name, "conclusion", job.passed ? "success" : "failure", "app",
+        return Map.of("id", job.id, "name", job.name, "conclusion",
+                job.passed ? "success" : job.cancelled.isEmpty() ? "failure" : "cancelled", "app",
                 Map.of("slug", "github-actions"), "check_suite", Map.of("id", job.run + 1_000));
     }
 
