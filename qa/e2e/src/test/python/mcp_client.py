@@ -42,7 +42,7 @@ async def main():
         await asyncio.gather(call("logs", "No such file", task=task), call("diff", r"-old\n\+new", task=task))
         await call("cancel", "cancelled", task=await call("submit", r"mcp-\w+", script="sleep 99", wait_seconds=0))
         await call("submit", r'"a-a", "b-b"', script="echo $ITEM-$ITEM", items=["a", "b"])
-        await call("result", r"\n20000\n", offset=96_000, task=await call("submit", r"mcp-\w+(?=(?s:.*)offset 48000)", script="seq 20000"))
+        await call("result", r"\n20000\n", offset=96_000, task=await call("submit", r"mcp-\w+(?=(?s:.*)offset \d{5}\.)", script="seq 20000"))
         await call("submit", "Proven: the check fails without the patch", script="echo new > note.txt", inputs=["note.txt"], check="grep new note.txt",
                    requireProof=True)
         task = await call("submit", r"mcp-\w+(?=(?s:.*)to check: 1 of 2)", prompt='SAY {"sum": 12.5}', items=["12,50", "125"], sources=True)

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.mcp;
 
 import static io.claudeflow.swarm.cli.process.Usage.require;
 
+import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.input.PrivateOptions;
 import io.claudeflow.swarm.cli.task.submit.TaskRequest;
 import io.claudeflow.swarm.cli.task.table.TableFile;
@@ -14,14 +15,39 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * What an assistant may read and write: the files below one folder, and what the owner has named for borrowing. No tool has an argument that names a Secret.
  *
- * @param folder the one in which the server was started
+ * @param context its working directory is that folder
  */
-record AssistantLimits(Path folder, PrivateOptions borrowed) {
+record AssistantLimits(CommandContext context, PrivateOptions borrowed) {
     static final String NAME_PREFIX = "mcp-";
+    /** Cursor sets it to the open folders, separated by commas. */
+    private static final String WORKSPACE = "WORKSPACE_FOLDER_PATHS";
+
+    /** Moves a server that was started in the home folder to the editor's first folder, if the editor names one. */
+    static CommandContext inProject(CommandContext started) {
+        var folders = started.variable(WORKSPACE);
+        if (folders == null || !started.containsHome()) {
+            return started;
+        }
+        return Stream.of(folders, folders.split(",", -1)[0])
+                .map(name -> started.resolve(Path.of(name)))
+                .filter(Files::isDirectory)
+                .findFirst()
+                .map(project -> new CommandContext(started.terminal(), started.variables(), project))
+                .orElse(started);
+    }
+
+    /** Throws Invalid if the folder has all of the user's files. */
+    Path folder() {
+        require(!context.containsHome(), "swarm mcp was started in " + context.directory()
+                + ", which would open the whole home folder, so it reads and writes no files; start it in the folder of a project, or set its variable "
+                + WORKSPACE + " to that folder");
+        return context.directory();
+    }
 
     /** Standard input carries the protocol, so no task reads it. */
     void applyTo(TaskRequest request) {
@@ -37,7 +63,7 @@ record AssistantLimits(Path folder, PrivateOptions borrowed) {
 
     /** The file for a table. Throws Invalid if it is outside the folder or in .git, or exists, because a person may have edited even an earlier table. */
     TableFile output(String name) {
-        var path = folder.resolve(name).normalize();
+        var path = folder().resolve(name).normalize();
         var parent = realPath("output",
                 inside("output", Objects.requireNonNullElse(path.getParent(), path).toString()));
         require(!(parent + "/").toLowerCase(Locale.ROOT).contains("/.git/"),
@@ -49,6 +75,7 @@ record AssistantLimits(Path folder, PrivateOptions borrowed) {
 
     /** Resolves a path that exists. Throws Invalid if it leads out of the folder, also through a link. */
     Path inside(String argument, String name) {
+        var folder = folder();
         var path = folder.resolve(name).normalize();
         require(path.startsWith(folder) && realPath(argument, path).startsWith(realPath(argument, folder)),
                 argument + ": " + name + " is not below " + folder + ", where swarm mcp was started");

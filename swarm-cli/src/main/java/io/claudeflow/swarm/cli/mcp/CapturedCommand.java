@@ -20,8 +20,9 @@ import java.util.List;
  * @param selection the options that choose the swarm
  */
 public record CapturedCommand(Runner runner, CommandContext context, List<String> selection) {
-    /** Claude Code accepts 25,000 tokens from a tool. */
-    private static final int PAGE_BYTES = 48_000;
+    /** Codex cuts the middle out of a result whose JSON has more than 40,000 bytes. A page, the messages and a job's report have to fit together. */
+    private static final int PAGE_BYTES = 24_000;
+    private static final int MESSAGE_BYTES = 6_000;
     private static final int COLUMNS = 200;
     private static final int LAST_MESSAGES = 12;
     /** No script has this exit code. */
@@ -63,12 +64,12 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
 
     /** @param command the one that prints the same output in a terminal */
     Output capture(String command, long offset, Work work) {
-        var page = new Page(offset);
+        var page = new Page(offset, PAGE_BYTES);
         var errors = new ByteArrayOutputStream();
         var terminal = new Terminal(new PrintStream(page, true, StandardCharsets.UTF_8),
                 new PrintStream(errors, true, StandardCharsets.UTF_8), false, false, 0, COLUMNS);
         int exitCode = attempt(work, new CommandContext(terminal, context.variables(), context.directory()));
-        var messages = new ArrayList<>(errors.toString(StandardCharsets.UTF_8).lines().toList());
+        var messages = lastMessages(errors.toString(StandardCharsets.UTF_8).lines().toList());
         var text = page.kept.toString(StandardCharsets.UTF_8);
         if (text.contains("\uFFFD")) {
             messages.add(
@@ -78,8 +79,25 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
             messages.add("This is a part of " + page.total + " bytes. The next part has the offset "
                     + (offset + page.kept.size()) + ".");
         }
-        return new Output(exitCode, text,
-                String.join("\n", messages.subList(Math.max(0, messages.size() - LAST_MESSAGES), messages.size())));
+        return new Output(exitCode, text, String.join("\n", messages));
+    }
+
+    /** The last lines that have room, of which the first may lack its end. */
+    private static List<String> lastMessages(List<String> lines) {
+        var kept = new ArrayList<String>();
+        int room = MESSAGE_BYTES;
+        for (var line : lines.reversed()) {
+            if (room <= 0 || kept.size() == LAST_MESSAGES) {
+                break;
+            }
+            var page = new Page(0, room);
+            for (byte value : line.getBytes(StandardCharsets.UTF_8)) {
+                page.write(value);
+            }
+            kept.addFirst(page.kept.toString(StandardCharsets.UTF_8) + (page.total > page.kept.size() ? "…" : ""));
+            room = page.room;
+        }
+        return kept;
     }
 
     private static int attempt(Work work, CommandContext context) {
@@ -97,20 +115,24 @@ public record CapturedCommand(Runner runner, CommandContext context, List<String
         }
     }
 
+    /** Keeps the bytes from an offset on, as long as they have room in a string of JSON. It does not end inside a character. */
     private static final class Page extends OutputStream {
         private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
         private final long offset;
+        private int room;
         private long total;
 
-        Page(long offset) {
+        Page(long offset, int room) {
             this.offset = offset;
+            this.room = room;
         }
 
         @Override
         public void write(int value) {
-            boolean endsCharacter = (value & 0xC0) == 0x80 && kept.size() < PAGE_BYTES + 3;
-            if (total++ == offset + kept.size() && (kept.size() < PAGE_BYTES || endsCharacter)) {
+            boolean endsCharacter = (value & 0xC0) == 0x80 && room > -3;
+            if (total++ == offset + kept.size() && (room > 0 || endsCharacter)) {
                 kept.write(value);
+                room -= "\"\\\n\r\t".indexOf(value) >= 0 ? 2 : (value & 0xFF) < ' ' ? 6 : 1;
             }
         }
     }

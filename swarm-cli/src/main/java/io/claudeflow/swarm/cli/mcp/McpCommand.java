@@ -46,8 +46,9 @@ public final class McpCommand implements Callable<Integer> {
                 .filter(option -> !option.longestName().matches("--borrow-path|--env|--model|--endpoint|--key-env"))
                 .map(option -> option.longestName() + "=" + option.originalStringValues().getLast())
                 .toList();
-        var limits = new AssistantLimits(context.directory(), named);
-        var swarm = new CapturedCommand(commands, context, options);
+        var project = AssistantLimits.inProject(context);
+        var limits = new AssistantLimits(project, named);
+        var swarm = new CapturedCommand(commands, project, options);
         new McpServers(new SwarmTools(swarm, where, limits, new JobTools(swarm, where.selection(), model, limits)))
                 .serve(System.in, context.terminal().out());
         return ExitCode.OK;

@@ -50,6 +50,15 @@ public record CommandContext(Terminal terminal, Map<String, String> variables, P
         return Path.of(home != null ? home : System.getProperty("user.home"));
     }
 
+    /** Whether the working directory is the home folder or contains it, also if a link leads to one of them. */
+    public boolean containsHome() {
+        try {
+            return home().toRealPath().startsWith(directory.toRealPath());
+        } catch (IOException _) {
+            return home().startsWith(directory);
+        }
+    }
+
     /** Resolves a path from the command line against the working directory. */
     public Path resolve(Path path) {
         return directory.resolve(path).normalize();
