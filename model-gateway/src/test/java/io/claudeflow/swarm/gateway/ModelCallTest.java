@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.metrics.FamilyTable;
 import io.claudeflow.swarm.kit.tls.Certificates;
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.claudeflow.swarm.neural.adapter.http.GatewayForwarder;
 import java.io.IOException;
@@ -53,6 +55,36 @@ class ModelCallTest {
         assertEquals(429, gateway.chat().join().statusCode());
         Awaitility.await().until(() -> gateway.ended.size() == 3);
         assertEquals(List.of(true, true, false), gateway.ended.stream().map(call -> call.overloaded()).toList());
+    }
+
+    @Test
+    void creditThatCallsInFlightHaveReservedIsARateLimit() {
+        gateway.answer(402, "{'error': {'code': 402, 'metadata': {'reason': 'in_flight_budget_exhausted'}}}");
+        gateway.answer(200, ANSWER);
+
+        assertEquals(ANSWER, gateway.chat().join().body());
+        assertEquals(List.of(0L, 1L), gateway.admitted.stream().map(call -> call.hold().toMillis()).toList());
+    }
+
+    @Test
+    void geminisPauseIsReadFromItsErrorAndItsSpentCreditIsNotWaitedFor() {
+        gateway.answers.add(response -> {
+            var _ = response.setStatusCode(429).end("[{\"error\": {\"details\": [{\"retryDelay\": \"37s\"}]}}]");
+        });
+        gateway.answer(429, "[{'error': {'message': 'Your prepayment credits are depleted.', 'status': 'RESOURCE_EXHAUSTED'}}]");
+
+        assertEquals(429, gateway.chat().join().statusCode());
+        assertEquals(List.of(0L, 37L), gateway.admitted.stream().map(call -> call.hold().toSeconds()).toList());
+    }
+
+    @Test
+    void claudeHasRoomToThinkWithoutReservingItInTheBudget() {
+        gateway.choice = new AgentModel.Choice("p", "small", ModelApi.MESSAGES, null);
+        gateway.answer(200, ANSWER);
+        gateway.post(gateway.url, "/messages", "{'messages': []}").join();
+
+        assertTrue(gateway.received.getLast().body().contains("\"max_tokens\":32000"));
+        assertTrue(gateway.admitted.getLast().estimate() < 9_000);
     }
 
     @Test

@@ -115,7 +115,7 @@ public final class Replies {
         return last.has(Entry.Flaw.Kind.NO_TEXT)
                 ? "the model's answer had no text " + times + "; remove the provider's own tools from llm.options"
                 : "the model's answer was empty or cut off " + times
-                        + "; raise its limit of tokens in llm.options, or its context";
+                        + "; raise its limit of tokens or lower its effort in llm.options, or raise its context";
     }
 
     /** Why the provider has not served a request; empty if it has, or if the swarm's own budget is spent. */

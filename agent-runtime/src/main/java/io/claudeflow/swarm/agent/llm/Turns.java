@@ -20,7 +20,6 @@ import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +32,9 @@ final class Turns {
     /** It is stored so that a later attempt still warns. It is sent inside the first message, because some models need alternating roles. */
     private static final Entry.Notice NO_PICTURES = Entry.Notice.of(Cause.PICTURES_REFUSED,
             "The pictures could not be attached. Use only the text, and do not guess what they show.");
-    private static final List<Integer> RAISED_LIMITS = List.of(16_384, 32_000);
+    /** The values of {@code max_tokens} for Messages, in rising order. */
+    private static final List<Integer> LIMITS = List.of(ProviderQuirks.USUAL_MAX_TOKENS, 16_384,
+            ProviderQuirks.DEFAULT_MAX_TOKENS, 64_000);
     /** With one of these options, the user has chosen a format, or has given the model tools of the provider. */
     private static final List<String> FORMAT_OPTIONS = List.of("response_format", "text/format", "output_config/format",
             "grammar", "json_schema", "guided_json", "structured_outputs", "tools", "web_search_options");
@@ -47,7 +48,8 @@ final class Turns {
     private long promptChars;
     /** The {@link Entry.Reply#prefix} of the request that was built last. */
     private String prefix = "";
-    private boolean limitRefused;
+    /** The lowest of the {@link #LIMITS} that the provider has refused. */
+    private int refusedLimit = Integer.MAX_VALUE;
     private boolean picturesRefused;
     private boolean breakpointsRefused;
 
@@ -79,8 +81,8 @@ final class Turns {
             var _ = dropOutput();
         }
         var answer = model.call(prompt.api(), request(dialect, prompt, tools, schema));
-        if (answer.status() == 400 && answer.body().contains("max_tokens") && raisedLimit(prompt).isPresent()) {
-            limitRefused = true;
+        while (refusesLimit(prompt, answer)) {
+            refusedLimit = limit();
             answer = model.call(prompt.api(), request(dialect, prompt, tools, schema));
         }
         if (answer.status() / 100 == 4 && answer.body().contains("prompt_cache_") && !breakpointsRefused
@@ -235,7 +237,10 @@ final class Turns {
         } else if (!hasOption(prompt, "prompt_cache_options")) {
             marks.limitToMarks(request);
         }
-        raisedLimit(prompt).ifPresent(tokens -> request.put("max_tokens", tokens));
+        // The gateway adds the default.
+        if (choosesLimit(prompt) && limit() != ProviderQuirks.DEFAULT_MAX_TOKENS) {
+            request.put("max_tokens", limit());
+        }
         Optional.ofNullable(schema)
                 .flatMap(given -> format(prompt, given))
                 .ifPresent(format -> dialect.format(request, format));
@@ -247,15 +252,25 @@ final class Turns {
         notices.clear();
     }
 
-    /** Messages requires a limit for the answer. Unless the user has chosen one, it grows after each answer that was cut off. */
-    private OptionalInt raisedLimit(Entry.Prompt prompt) {
-        long cuts = conversation.all(Entry.Reply.class)
-                .filter(reply -> reply.raw() == null && reply.flaw() == null)
-                .count();
-        boolean chosen = hasOption(prompt, "max_tokens");
-        return prompt.api() != ModelApi.MESSAGES || cuts == 0 || chosen || limitRefused
-                ? OptionalInt.empty()
-                : OptionalInt.of(RAISED_LIMITS.get((int) Math.min(cuts, RAISED_LIMITS.size()) - 1));
+    /** Messages requires a limit for the answer, which the user may have chosen. */
+    private static boolean choosesLimit(Entry.Prompt prompt) {
+        return prompt.api() == ModelApi.MESSAGES && !hasOption(prompt, "max_tokens");
+    }
+
+    /** The limit grows after an answer that was cut off, and shrinks if the model or its context has no room for it. */
+    private int limit() {
+        boolean cut = conversation.all(Entry.Reply.class).anyMatch(reply -> reply.raw() == null && reply.flaw() == null);
+        return LIMITS.reversed()
+                .stream()
+                .filter(tokens -> tokens < refusedLimit && (cut || tokens <= ProviderQuirks.DEFAULT_MAX_TOKENS))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Whether the provider has refused the limit, and there is a lower one. Some servers name only its value. */
+    private boolean refusesLimit(Entry.Prompt prompt, Model.Answer answer) {
+        return List.of(400, 422).contains(answer.status()) && choosesLimit(prompt) && limit() > LIMITS.getFirst()
+                && (answer.body().contains("max_tokens") || answer.body().contains(String.valueOf(limit())));
     }
 
     private void extendPrefix(String sent) {

@@ -76,7 +76,7 @@ public final class ServiceWaits {
                 .onFailure(result::fail);
     }
 
-    private void show() {
+    private void publish() {
         var oldest = messages.values().stream().findFirst().orElse("");
         if (!oldest.equals(shown)) {
             shown = oldest;
@@ -115,7 +115,15 @@ public final class ServiceWaits {
                 }
                 refreshed = now;
                 messages.put(this, message);
-                show();
+                publish();
+            }
+        }
+
+        /** Shows why the service makes the request wait. Such a wait has no limit here. */
+        public void show(String reason) {
+            synchronized (ServiceWaits.this) {
+                messages.put(this, WaitMessage.of(service, reason));
+                publish();
             }
         }
 
@@ -124,7 +132,7 @@ public final class ServiceWaits {
             synchronized (ServiceWaits.this) {
                 if (messages.remove(this) != null) {
                     waited += nanos.getAsLong() - counted;
-                    show();
+                    publish();
                 }
             }
         }

@@ -56,6 +56,18 @@ class ProviderQuirksTest {
                 .contains("llm.model"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            MESSAGES  | schema_enforcement_failed | {'stop_reason':'schema_enforcement_failed','content':[{'type':'tool_use','id':'lost','name':'read','input':{'what':'a'}}]}
+            MESSAGES  | cut off                   | {'stop_reason':'server_timeout','content':[{'type':'text','text':'lost'}]}
+            RESPONSES | cut off                   | {'status':'incomplete','incomplete_details':{'reason':'reasoning_deadline_exceeded'},'output':[{'id':'lost','type':'reasoning'}]}
+            """)
+    void anAnswerThatTheProviderHasStoppedIsDiscardedAndTheModelIsTold(ModelApi api, String words, String body) {
+        var world = world(api, "done").first(200, body);
+        assertEquals("done", world.run());
+        assertTrue(world.lastRequest().contains(words) && !world.lastRequest().contains("lost"), world::lastRequest);
+    }
+
     @Test
     void callsWithoutAnIdOfTheirOwnGetOne() {
         var body = "{'choices':[{'finish_reason':'tool_calls','message':{'tool_calls':[{'id':'',F},{'id':null,F},{F}]}}]}"
@@ -103,6 +115,8 @@ class ProviderQuirksTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             402 | {'error':{'message':'Payment required'}}
             429 | {'error':{'code':'insufficient_quota'}}
+            429 | [{'error':{'message':'Your project has exceeded its monthly spending cap.','status':'RESOURCE_EXHAUSTED'}}]
+            429 | [{'error':{'message':'Your prepayment credits are depleted.','status':'RESOURCE_EXHAUSTED'}}]
             429 | {'error':{'code':'project_spend_limit_exceeded'}}
             429 | {'error':{'type':'rate_limit_error','details':{'error_code':'enforced_spend_limit_reached'}}}
             """)

@@ -161,7 +161,7 @@ class RealProvidersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"{}, '[0, 16384, 32000, 32000, 32000, 32000]'", "{\"max_tokens\": 9}, '[0, 0, 0, 0, 0, 0]'"})
+    @CsvSource({"{}, '[0, 64000, 64000, 64000, 64000, 64000]'", "{\"max_tokens\": 9}, '[0, 0, 0, 0, 0, 0]'"})
     void onlyCutsInARowCountAndOnlyOurLimitGrows(String options, String limits) {
         var world = new World("CUT", "CUT", ">read a", "CUT", "CUT", "done");
         world.api = ModelApi.MESSAGES;
@@ -169,5 +169,15 @@ class RealProvidersTest {
         assertEquals("done", world.run());
         assertEquals(limits,
                 world.requests.stream().map(request -> request.path("max_tokens").asInt()).toList().toString());
+    }
+
+    @Test
+    void aLimitForWhichTheModelHasNoRoomIsLowered() {
+        var world = new World("done").first(400, "{'error':{'message':'max_tokens: 32000 > 8192'}}")
+                .first(400, "{'error':{'message':'maximum context length is 16000, and you requested 16384 output tokens'}}");
+        world.api = ModelApi.MESSAGES;
+        assertEquals("done", world.run());
+        assertEquals(List.of(0, 16_384, 8_192),
+                world.requests.stream().map(request -> request.path("max_tokens").asInt()).toList());
     }
 }

@@ -1,15 +1,15 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.client.TaskStatus;
+import io.claudeflow.swarm.cli.task.client.Pace;
+import io.claudeflow.swarm.cli.task.client.TaskView;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
-import io.claudeflow.swarm.mesh.codes.TaskCodes;
+import io.claudeflow.swarm.kit.time.AwakeClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 
 /** Shows one progress for all parts of a table. A terminal gets a line that is redrawn, and a log each tenth. Any thread. */
 final class PartProgress {
@@ -18,6 +18,8 @@ final class PartProgress {
     private final Terminal terminal;
     private final int count;
     private final List<TableItems.Part> parts;
+    private final Pace pace = new Pace();
+    private boolean saidPace;
     private int loggedTenths;
     private String line = "";
     private String waiting = "";
@@ -33,22 +35,30 @@ final class PartProgress {
 
     /** How many items of the task have not ended, which is the largest number until it has begun. */
     static int openItems(KubeObject task) {
-        var done = task.json().at("/status/subtasks/0/done").asText().split("/", -1);
-        return done.length == 2 ? Integer.parseInt(done[1]) - Integer.parseInt(done[0]) : Integer.MAX_VALUE;
+        return TaskView.ofResource(task).itemCount().map(items -> items.all() - items.ended()).orElse(Integer.MAX_VALUE);
     }
 
     synchronized void show(Map<Integer, KubeObject> tasks) {
         double done = 0;
         int current = 0;
         var reason = "";
+        long calls = 0;
+        var serviceWait = "";
         for (var task : tasks.entrySet()) {
-            var status = TaskStatus.ofResource(task.getValue());
+            var view = TaskView.ofResource(task.getValue());
+            var status = view.status();
             int weight = parts.isEmpty() || task.getKey() > count ? 1 : parts.get(task.getKey() - 1).rows();
-            done += weight * (status.hasEnded() ? 1 : Objects.requireNonNullElse(status.progress(), 0) / 100.0);
+            done += weight * (status.hasEnded()
+                    ? 1
+                    : view.itemCount().map(items -> (double) items.ended() / Math.max(1, items.all())).orElse(0.0));
+            calls += status.calls();
+            if (status.waitsForService() && serviceWait.isEmpty()) {
+                serviceWait = view.label() + ": " + status.message();
+            }
             if (!status.hasEnded() && current == 0) {
                 current = task.getKey();
                 boolean works = status.phase().equals("Running") && !status.execution().agents().isEmpty()
-                        && !status.codes().contains(TaskCodes.WAITING_FOR_SERVICE);
+                        && (!status.waitsForService() || saidPace);
                 reason = works
                         ? ""
                         : "swarmtask/" + task.getValue().name() + ": "
@@ -61,6 +71,15 @@ final class PartProgress {
         line = percent + " %  "
                 + (parts.isEmpty() ? "" : String.format(Locale.ROOT, "%,d of %,d items, ", Math.round(done), total))
                 + "part " + (current == 0 ? Math.max(1, tasks.size()) : current) + " of " + count;
+        if (!parts.isEmpty()) {
+            pace.observe(Math.round(done), total, calls, !serviceWait.isEmpty(), AwakeClock.SYSTEM.nanos());
+            line = pace.addTo(line);
+        }
+        if (!saidPace && !serviceWait.isEmpty() && !pace.left().isEmpty()) {
+            saidPace = true;
+            reason = "";
+            terminal.say(Phrases.printable(serviceWait) + ". The table has " + pace.left() + ".");
+        }
         if (!reason.equals(waiting)) {
             waiting = reason;
             waitingSince = System.nanoTime();

@@ -77,7 +77,10 @@ public final class GatewayClient implements Gateway {
         request.abandoned().onComplete(_ -> exchange.abandon());
         return request.run().waiting(() -> {
             exchange.attempt();
-            return exchange.result.future().andThen(_ -> exchange.wait.close());
+            return exchange.result.future().andThen(_ -> {
+                exchange.wait.close();
+                exchange.providerWait.close();
+            });
         });
     }
 
@@ -87,6 +90,8 @@ public final class GatewayClient implements Gateway {
         private final Promise<T> result = Promise.promise();
         private final Backoff backoff = new Backoff(FIRST_PAUSE, MAX_PAUSE);
         private final ServiceWaits.Wait wait;
+        /** The gateway limits this wait itself. */
+        private final ServiceWaits.Wait providerWait;
         private boolean repeated;
         private @Nullable HttpClientRequest sent;
 
@@ -94,6 +99,7 @@ public final class GatewayClient implements Gateway {
             this.request = request;
             this.reader = reader;
             wait = request.run().waits().on(ServiceWaits.MODEL_GATEWAY);
+            providerWait = request.run().waits().on(ServiceWaits.MODEL_GATEWAY);
         }
 
         void abandon() {
@@ -118,6 +124,7 @@ public final class GatewayClient implements Gateway {
                             return opened.reset().compose(_ -> result.future());
                         }
                         sent = opened;
+                        opened.earlyHintsHandler(this::hinted);
                         if (repeated) {
                             vertx.setTimer(ACCEPTED.toMillis(), _ -> {
                                 if (opened.equals(sent)) {
@@ -128,6 +135,15 @@ public final class GatewayClient implements Gateway {
                         return opened.send(request.body()).compose(this::answered);
                     })
                     .onComplete(result::tryComplete, this::failed);
+        }
+
+        private void hinted(MultiMap hints) {
+            var reason = Objects.requireNonNullElse(hints.get(GatewayProtocol.WAIT_REASON), "");
+            if (reason.isEmpty() || result.future().isComplete()) {
+                providerWait.close();
+            } else {
+                providerWait.show(reason);
+            }
         }
 
         private Future<T> answered(HttpClientResponse response) {

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the items of a task from sending one request each with a wrong key, an unknown model or a spent quota. One for each agent; any thread. */
+/** Keeps the items of a task from sending one request each with a wrong key, an unknown model, a spent quota or a provider that is down. One for each agent; any thread. */
 final class ProviderGuard {
     /** The agent's first calls wait this long for the answer to the very first one. A refusal comes quickly. */
     private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(2);
@@ -63,9 +63,10 @@ final class ProviderGuard {
         }
         try {
             var answer = request.get();
-            if (answer.status() / 100 == 4
-                    && Replies.refusal(answer).filter(ProviderQuirks.Refusal::affectsAllCalls).isPresent()) {
-                var message = "the provider refuses the calls of this task: " + Replies.explain(answer);
+            var refusal = Replies.refusal(answer).filter(ProviderQuirks.Refusal::affectsAllCalls).orElse(null);
+            boolean down = refusal == ProviderQuirks.Refusal.DOWN;
+            if (down || refusal != null && answer.status() / 100 == 4) {
+                var message = (down ? "" : "the provider refuses the calls of this task: ") + Replies.explain(answer);
                 last = new Refused(step, System.nanoTime(), message);
                 throw NoAnswerException.untilCorrected(message);
             }

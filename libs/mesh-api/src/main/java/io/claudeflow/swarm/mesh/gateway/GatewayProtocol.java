@@ -31,6 +31,8 @@ public final class GatewayProtocol {
     public static final String ATTACHMENT_TOKENS = "Swarm-Attachment-Tokens";
     /** The response header with the spent share of the tightest budget, from 0. */
     public static final String SPENT = "Swarm-Budget-Spent";
+    /** The header of an interim response with the status 103, which says why the call waits. It is empty when the wait is over. */
+    public static final String WAIT_REASON = "Swarm-Wait-Reason";
     /** With the value {@code false}, the SDKs of OpenAI and Anthropic do not repeat a request. */
     public static final String SHOULD_RETRY = "x-should-retry";
     /** How long a connection may be silent. A call may wait for the rate limit, and then for the model. */
@@ -47,10 +49,12 @@ public final class GatewayProtocol {
     public static final ErrorCode APPROVAL_REQUIRED = new ErrorCode("ApprovalRequired", ErrorCode.Blame.USER);
     /** A provider or an MCP server cannot be used, and the gateway has given up. */
     public static final ErrorCode UPSTREAM_FAILED = new ErrorCode("UpstreamFailed", ErrorCode.Blame.RESOURCE);
+    /** A provider cannot be reached or fails all calls, so that other prompts would fail too. */
+    public static final ErrorCode PROVIDER_DOWN = new ErrorCode("ProviderDown", ErrorCode.Blame.RESOURCE);
 
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the model gateway",
             Map.of(BUDGET_SPENT, new ProblemMapper.Kind(402), APPROVAL_REQUIRED, new ProblemMapper.Kind(403),
-                    UPSTREAM_FAILED, new ProblemMapper.Kind(502)));
+                    UPSTREAM_FAILED, new ProblemMapper.Kind(502), PROVIDER_DOWN, new ProblemMapper.Kind(502)));
 
     private GatewayProtocol() {}
 

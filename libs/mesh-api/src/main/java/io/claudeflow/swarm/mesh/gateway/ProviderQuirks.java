@@ -19,6 +19,14 @@ public final class ProviderQuirks {
     public static final List<String> CACHE_WRITE_FIELDS = List.of("/cache_creation_input_tokens",
             "/prompt_tokens_details/cache_write_tokens", "/input_tokens_details/cache_write_tokens");
 
+    /**
+     * The {@code max_tokens} of a request of Messages that has none. Claude thinks within that limit, and an answer that reaches it is paid for and lost.
+     * A much longer answer would not arrive within the ten minutes that a request without a stream may take.
+     */
+    public static final int DEFAULT_MAX_TOKENS = 32_000;
+    /** Few answers are longer than this, and all servers with Messages accept it as a limit. */
+    public static final int USUAL_MAX_TOKENS = 8_192;
+
     /** How a request says what the provider should cache. */
     public enum Caching {
         /** The provider decides, and writing to its cache costs nothing. */
@@ -42,13 +50,16 @@ public final class ProviderQuirks {
     public enum Finish {
         COMPLETE("stop|tool_calls?|function_call|end_turn|stop_sequence|tool_use|completed?|eos|eos_token"),
         /** It has reached a limit, so the text or a call may be incomplete. */
-        CUT("length|max_tokens|model_length|max_output_tokens|incomplete|model_context_window_exceeded"),
+        CUT("length|max_tokens|model_length|max_output_tokens|incomplete|model_context_window_exceeded"
+                + "|reasoning_deadline_exceeded|max_messages|server_timeout|continuation|too_many_tool_calls"),
         /** The same request would be refused again. */
-        REFUSED("refusal|content_filter.*|safety|recitation|prohibited_content|blocklist|spii|guardrail_intervened"),
+        REFUSED("refusal|content_filter.*|(image_)?(safety|recitation|prohibited_content)|blocklist|spii|guardrail_intervened"
+                + "|language|escalation|model_armor|pup_limited_disabled|sensitive|error_toxic"),
         /** The provider has interrupted a long turn, which continues when it is sent back. */
         PAUSED("pause_turn|compaction"),
-        /** The provider could not parse a call that the model has written. */
-        MALFORMED("(function_call_filter: )?malformed_(function_call|tool_use|model_output)|unexpected_tool_call"),
+        /** The provider could not parse a call that the model has written, or has found that the output breaks its schema. */
+        MALFORMED("(function_call_filter: )?malformed_(function_call|tool_use|model_output|response)|unexpected_tool_call"
+                + "|schema_enforcement_failed"),
         /** Snowflake and some proxies never give a reason. */
         UNSTATED("\\s*"),
         /** Any other reason. */
@@ -70,7 +81,10 @@ public final class ProviderQuirks {
 
     /** Why a provider has not served a request. The first constant whose pattern is found in the error applies, or else the default for the HTTP status. */
     public enum Refusal {
-        /** The server could not parse what the model has written. This constant is first, because such an error quotes the model. */
+        /** The gateway has given the provider up. This constant is first, because the gateway quotes the provider's last error. */
+        DOWN(502, "\"code\":\"" + GatewayProtocol.PROVIDER_DOWN.name() + "\"",
+                "when the provider is back, run the same command again, or: swarm task retry"),
+        /** The server could not parse what the model has written. This constant is early, because such an error quotes the model. */
         MALFORMED(400,
                 "tool_use_failed|json_validate_failed|output_parse_failed|error parsing tool call|failed to parse (tool call|input at pos)",
                 "choose an llm.model that is better at calling tools"),
@@ -83,7 +97,8 @@ public final class ProviderQuirks {
         QUOTA(402,
                 "insufficient[_ ](quota|balance|credits)|billing_(error|hard_limit|not_active|unavailable)|credit.balance.(is too low|exhausted)"
                         + "|(spend|usage)_limit_(reached|exceeded)|reached your API usage limits"
-                        + "|specified (workspace )?API usage limits|exceeded_current_quota|PerDayPerProject|free-models-per-day|key limit exceeded",
+                        + "|specified (workspace )?API usage limits|exceeded_current_quota|PerDayPerProject|free-models-per-day|key limit exceeded"
+                        + "|spending (cap|limit)|credits are depleted|used all available credits|linked_billing_required",
                 "the provider's quota or credit is spent; add to it or set llm.fallbacks, and then run: swarm task retry"),
         /** A rate limit was reached, so waiting helps. */
         RATE(429, "rate_limit|RESOURCE_EXHAUSTED", "set spec.budget.requestsPerMinute of the SwarmCluster"),
@@ -145,9 +160,9 @@ public final class ProviderQuirks {
             return !advice.isEmpty() && message.contains(advice);
         }
 
-        /** Whether the cause is in the account or the settings, so that the other items of a task would be refused too. */
+        /** Whether the cause is in the provider, the account or the settings, so that the other items of a task would be refused too. */
         public boolean affectsAllCalls() {
-            return List.of(QUOTA, WORKSPACE, KEY, API, TOOLS, MODEL).contains(this);
+            return List.of(DOWN, QUOTA, WORKSPACE, KEY, API, TOOLS, MODEL).contains(this);
         }
 
         /** Its usual HTTP status. */
@@ -168,6 +183,14 @@ public final class ProviderQuirks {
         return api == ModelApi.MESSAGES
                 ? List.of("x-api-key", BEARER)
                 : isAzure(host) ? List.of(BEARER, "api-key") : List.of(BEARER);
+    }
+
+    /**
+     * Whether a refusal with the status 402 passes by itself, as a rate limit does. OpenRouter reserves credit for each request in flight, and refuses
+     * further ones until those have ended.
+     */
+    public static boolean isPassingLackOfCredit(int status, String body, boolean hasRetryAfter) {
+        return status == 402 && (hasRetryAfter || body.contains("in_flight_budget") || body.contains("in-flight requests"));
     }
 
     /** Whether {@code /models} has the names that requests use. Azure's requests name a deployment, and Bedrock's an inference profile. */

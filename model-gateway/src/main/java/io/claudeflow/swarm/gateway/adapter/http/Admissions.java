@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The gateway's questions to the hive-mind's leader. They are repeated while there is no leader. */
 final class Admissions {
@@ -54,6 +55,12 @@ final class Admissions {
 
     Instant now() {
         return clock.instant();
+    }
+
+    /** The swarm's own limit for the calls to one provider; null: there is none. */
+    @Nullable
+    Integer requestsPerMinute() {
+        return budget.requestsPerMinute();
     }
 
     /** The permission to send one request. It counts by its estimate until {@link #record} ends it. */

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.gateway.Prices;
+import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
@@ -22,6 +23,7 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerResponse;
 import java.math.BigDecimal;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -29,7 +31,6 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +53,9 @@ final class ModelCall {
     private static final Duration MIN_SLEEP_FOR_RESEND = Duration.ofSeconds(30);
     /** A busy server rejects a connection within this time. If a connection is lost later, the server has probably worked on the request. */
     private static final Duration MAX_REFUSAL_DELAY = Duration.ofSeconds(15);
-    private static final long SLEEP_CHECK_MILLIS = 1_000;
+    private static final long TICK_MILLIS = 1_000;
+    /** The agent reports each change of a wait to the ledger, so it is told only of a state that has lasted this long. */
+    private static final Duration MIN_REPORTED_STATE = Duration.ofSeconds(5);
 
     private final Parts parts;
     private final GatewayCaller caller;
@@ -79,6 +82,8 @@ final class ModelCall {
     private Admissions.@Nullable Turn turn;
     /** Whether the provider has begun to answer the present request. */
     private boolean accepted;
+    /** Why the call waits, as the client was last told; empty: it does not. */
+    private String waitReason = "";
     /** The HTTP status of the provider's failure. It is present once the call has been handed over to the next provider. */
     private OptionalInt outageStatus = OptionalInt.empty();
 
@@ -111,9 +116,13 @@ final class ModelCall {
                                 request.api() == ModelApi.MESSAGES ? "anthropic" : "openai", "swarm.agent",
                                 caller.agent()));
         attempt(Duration.ZERO);
-        long sleepCheck = AlignedTimers.every(parts.vertx(), SLEEP_CHECK_MILLIS, this::resendAfterSleep);
+        long ticks = AlignedTimers.every(parts.vertx(), TICK_MILLIS, () -> {
+            resendAfterSleep();
+            reportWait();
+            noteProviderWorking();
+        });
         return done.future().transform(ended -> {
-            parts.vertx().cancelTimer(sleepCheck);
+            parts.vertx().cancelTimer(ticks);
             var _ = endTurn(false);
             if (ended.failed()) {
                 fail(ended.cause());
@@ -146,6 +155,34 @@ final class ModelCall {
         }
     }
 
+    private void noteProviderWorking() {
+        long now = parts.clock().nanos();
+        if (turn != null && upstream != null && now - sentNanos > MAX_REFUSAL_DELAY.toNanos()) {
+            provider.availability().working(now);
+        }
+    }
+
+    /** Tells the client in an interim response why the call waits, so that the task's status can show the reason. */
+    private void reportWait() {
+        long now = parts.clock().nanos();
+        long lasted = turn == null ? System.nanoTime() - startNanos : now - sentNanos;
+        if (lasted < MIN_REPORTED_STATE.toNanos() || response.headWritten() || caller.gone()
+                || turn == null && accepted) {
+            return;
+        }
+        var perMinute = parts.admissions().requestsPerMinute();
+        var reason = turn != null
+                ? ""
+                : provider.availability()
+                        .delay(now)
+                        .map(delay -> "the provider " + provider.host() + " " + delay)
+                        .orElse(perMinute == null ? waitReason : "budget.requestsPerMinute allows " + perMinute + " calls a minute");
+        if (!reason.equals(waitReason)) {
+            waitReason = reason;
+            var _ = response.writeEarlyHints(MultiMap.caseInsensitiveMultiMap().add(GatewayProtocol.WAIT_REASON, reason));
+        }
+    }
+
     private boolean sleptSinceRequest() {
         return parts.clock().slept().minus(sleptBeforeRequest).compareTo(MIN_SLEEP_FOR_RESEND) >= 0;
     }
@@ -159,14 +196,18 @@ final class ModelCall {
         var quote = pricing.quote(Math.max(0, tokens - request.maxOutput()), parts.admissions().now());
         parts.admissions()
                 .admit(caller, provider, tokens, quote, waitingSince, hold)
-                .compose(granted -> {
+                .<Void>compose(granted -> {
                     turn = granted;
                     sentNanos = parts.clock().nanos();
                     sleptBeforeRequest = parts.clock().slept();
                     admitted = granted.budget();
                     parts.metrics().admitted(System.nanoTime() - admissionStartNanos);
+                    var outage = provider.availability().outage(sentNanos);
+                    if (outage.isPresent()) {
+                        return endTurn(false).andThen(_ -> giveUp(outage.get())).mapEmpty();
+                    }
                     return provider.send(new Provider.Call(request, caller.request().headers(), parts.timeout(),
-                            opened -> upstream = opened)).compose(this::onAnswer);
+                            opened -> upstream = opened)).compose(this::onAnswer).mapEmpty();
                 })
                 .onFailure(this::onNoAnswer);
     }
@@ -178,6 +219,7 @@ final class ModelCall {
         accepted = true;
         provider.answers().answered(sentNanos, parts.clock().nanos());
         if (String.valueOf(answer.getHeader(HttpReply.CONTENT_TYPE)).startsWith("text/event-stream")) {
+            provider.availability().responded();
             stream(answer);
             return Future.succeededFuture();
         }
@@ -185,6 +227,9 @@ final class ModelCall {
         return answer.body().onSuccess(body -> {
             meter.answer(body);
             var error = request.generates() ? ErrorBodies.status(body.toString()) : OptionalInt.empty();
+            if (error.isEmpty()) {
+                provider.availability().responded();
+            }
             error.ifPresentOrElse(status -> onErrorAnswer(answer, status, body),
                     () -> endTurn(true)
                             .compose(_ -> copyResponseHead(answer).end(ErrorBodies.masked(body, parts.keys())))
@@ -230,10 +275,20 @@ final class ModelCall {
                 money == null ? 0 : money.spent().add(cost).doubleValue() / money.limit().doubleValue());
     }
 
-    private void onErrorAnswer(HttpClientResponse answer, int status, Buffer error) {
+    private void onErrorAnswer(HttpClientResponse answer, int sentStatus, Buffer error) {
         var body = parts.keys().masked(error.toString());
+        int status = ProviderQuirks.isPassingLackOfCredit(sentStatus, body,
+                answer.headers().contains(HttpReply.RETRY_AFTER)) ? RetryRule.TOO_MANY_REQUESTS : sentStatus;
         overloaded = RetryRule.overloaded(status, body);
         var _ = endTurn(meter.counted());
+        if (!RetryRule.serverFailed(status, body)) {
+            provider.availability().responded();
+        } else if (endsInOutage(true, provider.failing(status, body))) {
+            return;
+        }
+        if (overloaded && status == RetryRule.TOO_MANY_REQUESTS) {
+            provider.availability().limited(parts.clock().nanos());
+        }
         if (!tryScheduleRetry(status, answer.headers(), body) && !tryFallback(status, body)) {
             copyResponseHead(answer).setStatusCode(status)
                     .putHeader(GatewayProtocol.SHOULD_RETRY, "false")
@@ -256,12 +311,38 @@ final class ModelCall {
                 done.fail(cause);
             } else if (caller.gone()) {
                 done.fail(GatewayCaller.left());
-            } else if ((cause instanceof SSLException || timedOut
-                    || !tryScheduleRetry(RetryRule.NO_RESPONSE, MultiMap.caseInsensitiveMultiMap(), ""))
+            } else if (isUntrusted(cause)) {
+                giveUp(provider.unreachable(cause));
+            } else if ((slept || queued || !endsInOutage(upstream != null, provider.unreachable(cause)))
+                    && (timedOut || !tryScheduleRetry(RetryRule.NO_RESPONSE, MultiMap.caseInsensitiveMultiMap(), ""))
                     && !tryFallback(RetryRule.NO_RESPONSE, "")) {
                 done.fail(new SwarmException(GatewayProtocol.UPSTREAM_FAILED, provider.unreachable(cause)));
             }
         });
+    }
+
+    /** Whether the provider's certificate was refused, which no retry changes. */
+    private static boolean isUntrusted(@Nullable Throwable cause) {
+        return cause != null && (cause instanceof CertificateException || isUntrusted(cause.getCause()));
+    }
+
+    /** Records a failure of the provider, and ends the call if the provider is down. The swarm's own model may take minutes to start. */
+    private boolean endsInOutage(boolean connected, String problem) {
+        if (provider.config().local()) {
+            return false;
+        }
+        long now = parts.clock().nanos();
+        var step = caller.run().step();
+        provider.availability().failed(step.taskUid() + "/" + step.path(), connected, problem, now);
+        var outage = provider.availability().outage(now);
+        outage.ifPresent(this::giveUp);
+        return outage.isPresent();
+    }
+
+    private void giveUp(String problem) {
+        if (!tryFallback(RetryRule.NO_RESPONSE, "")) {
+            done.fail(new SwarmException(GatewayProtocol.PROVIDER_DOWN, problem));
+        }
     }
 
     private boolean tryFallback(int status, String body) {
@@ -276,8 +357,9 @@ final class ModelCall {
     private boolean tryScheduleRetry(int status, MultiMap headers, String body) {
         upstream = null;
         long now = parts.clock().nanos();
-        if (firstFailureNanos == null || overloaded && provider.answers().hasAnsweredSince(lastFailureNanos)
-                && retries.waitsForBusyProvider()) {
+        boolean busy = overloaded && provider.answers().hasAnsweredSince(lastFailureNanos);
+        if (firstFailureNanos == null
+                || (busy || provider.availability().failsAllCalls(now)) && retries.waitsForBusyProvider()) {
             firstFailureNanos = now;
         }
         lastFailureNanos = now;

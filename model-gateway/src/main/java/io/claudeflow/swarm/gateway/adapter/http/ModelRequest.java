@@ -14,6 +14,7 @@ import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
+import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param path below the provider's base URL, with the query
  * @param generates whether it makes the model work, and so counts towards the budgets
  * @param hidesUsage whether the gateway has asked for the usage of a stream, which the client does not expect
- * @param maxOutput the request's limit for the tokens of its answers; 0: none
+ * @param maxOutput the tokens to reserve for its answers, which is the client's limit if it has one; 0: none
  * @param sha256 of the body, for the audit log
  * @param textBytes the length of the body, in which each file or picture counts as {@value #ATTACHMENT_BYTES}
  */
@@ -41,8 +42,6 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
     private static final String EMBEDDINGS = "/embeddings";
     private static final String MODELS = "/models/";
     private static final Pattern MODEL_NAME = Pattern.compile("(?!.*(\\.\\.|%2[eE5]))[\\w.:@%/-]+");
-    /** Messages requires this field. Executor llm leaves it out, so that the options can set it. */
-    private static final int MAX_TOKENS = 8_192;
     /** Text of this length has about as many tokens as a picture or a page. */
     private static final int ATTACHMENT_BYTES = 6_400;
     private static final Pattern ATTACHMENT = Pattern
@@ -129,6 +128,12 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
         long maxOutput = Stream.of("max_tokens", "max_completion_tokens", "max_output_tokens")
                 .mapToInt(name -> fields.path(name).asInt())
                 .reduce(0, Math::max);
+        // Messages requires this field. Executor llm leaves it out, so that the options can set it.
+        if (api == ModelApi.MESSAGES && subpath.isEmpty() && !fields.has("max_tokens")) {
+            // Reserving the whole limit in a budget would let only a few calls run at once.
+            maxOutput = fields.at("/thinking/budget_tokens").asLong() + ProviderQuirks.USUAL_MAX_TOKENS;
+            fields.put("max_tokens", Math.max(ProviderQuirks.DEFAULT_MAX_TOKENS, maxOutput));
+        }
         try {
             return new ModelRequest(api, method, target, JSON.writeValueAsBytes(fields), fields.path("model").asText(),
                     generates, hidesUsage,
@@ -159,9 +164,6 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
                     value.forEachEntry(group::putIfAbsent);
                 }
             });
-        }
-        if (api == ModelApi.MESSAGES && !fields.has("max_tokens")) {
-            fields.put("max_tokens", MAX_TOKENS);
         }
         if (fields.path("background").asBoolean()) {
             throw uncounted("background responses");

@@ -46,6 +46,7 @@ final class Provider {
     private final String id;
     private final Map<ModelApi, Style> accepted = new EnumMap<>(ModelApi.class);
     private final AnswerHistory answers = new AnswerHistory();
+    private final Availability availability = new Availability();
     private Instant downUntil = Instant.MIN;
 
     /** What the endpoint does not tell: whether {@code /v1} has to follow it, and which header takes the key. */
@@ -86,6 +87,10 @@ final class Provider {
         return answers;
     }
 
+    Availability availability() {
+        return availability;
+    }
+
     String host() {
         return name().replaceFirst("^https?://([^/]*@)?", "").replaceFirst("(:\\d+)?(/.*)?$", "");
     }
@@ -106,6 +111,13 @@ final class Provider {
                         : "; check llm.endpoint");
     }
 
+    /** The message for a response with an error of the server. */
+    String failing(int status, String body) {
+        var message = ErrorBodies.parse(body).findPath("message").asText("");
+        return "the provider " + name() + " fails all calls, with the status " + status
+                + (message.isBlank() ? "" : ": " + message);
+    }
+
     /** The endpoint without its query, which may hold a secret. */
     String name() {
         return config.endpoint().split("\\?", 2)[0];
@@ -121,7 +133,7 @@ final class Provider {
     /** Sends a request with the provider's key instead of the client's. */
     Future<HttpClientResponse> send(Call call) {
         problem().ifPresent(problem -> {
-            throw new SwarmException(GatewayProtocol.UPSTREAM_FAILED, problem);
+            throw new SwarmException(GatewayProtocol.PROVIDER_DOWN, problem);
         });
         var style = accepted.get(call.request().api());
         return style == null ? probe(call, new Style(false, keyHeaders(call).getFirst())) : send(call, style);

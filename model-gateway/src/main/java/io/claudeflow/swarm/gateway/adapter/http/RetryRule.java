@@ -8,6 +8,7 @@ import io.vertx.core.MultiMap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether a request that a provider has not served is sent again, and when. */
 final class RetryRule {
@@ -58,6 +59,7 @@ final class RetryRule {
             return Optional.empty();
         }
         var pause = asked(headers, "retry-after-ms", 1).or(() -> asked(headers, HttpReply.RETRY_AFTER, 1_000))
+                .or(() -> askedInBody(body))
                 .orElseGet(() -> Duration.ofMillis(backoff.nextJittered()));
         var patience = hasFallback
                 ? limited ? RETRY_TIMEOUT : BEFORE_FALLBACK
@@ -73,7 +75,7 @@ final class RetryRule {
                 || status == UNAVAILABLE || status == OVERLOADED;
     }
 
-    /** Whether the time of failing starts again, because the provider has answered other calls meanwhile, and so is only busy. */
+    /** Whether the time of failing starts again, because the provider is only busy, or because {@link Availability} decides for all calls. */
     boolean waitsForBusyProvider() {
         return !hasFallback && ++busyWaits <= MAX_BUSY_WAITS;
     }
@@ -85,8 +87,24 @@ final class RetryRule {
                 || status == TOO_MANY_REQUESTS || status >= 500 || refusal == ProviderQuirks.Refusal.QUOTA);
     }
 
+    /** Whether the status says that the server has failed, and not that it refuses this request. */
+    static boolean serverFailed(int status, String body) {
+        return (status >= 500 || status == 408) && List.of(ProviderQuirks.Refusal.OTHER, ProviderQuirks.Refusal.OVERLOAD)
+                .contains(ProviderQuirks.Refusal.of(status, body));
+    }
+
+    /** Gemini has the pause only in its error, and so has OpenRouter if it has already sent the status 200. */
+    private static Optional<Duration> askedInBody(String body) {
+        var json = ErrorBodies.parse(body);
+        return pause(json.findPath("retryDelay").asText(json.findPath("Retry-After").asText("")).replaceFirst("s$", ""), 1_000);
+    }
+
     private static Optional<Duration> asked(MultiMap headers, String name, int millis) {
-        return Optional.ofNullable(headers.get(name))
+        return pause(headers.get(name), millis);
+    }
+
+    private static Optional<Duration> pause(@Nullable String number, int millis) {
+        return Optional.ofNullable(number)
                 .filter(value -> value.matches("\\d{1,9}(\\.\\d+)?"))
                 .map(value -> Duration.ofMillis((long) Math.ceil(Double.parseDouble(value) * millis)))
                 .filter(Duration::isPositive);

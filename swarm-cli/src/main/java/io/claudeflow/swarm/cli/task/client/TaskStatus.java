@@ -122,7 +122,12 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
         return phase.equals("Failed") && codes.contains(TaskCodes.CHECK_LACKS_DEPENDENCY);
     }
 
-    boolean waitsForService() {
+    /** The calls of models so far. */
+    public long calls() {
+        return usage == null ? 0 : usage.calls();
+    }
+
+    public boolean waitsForService() {
         return codes.contains(TaskCodes.WAITING_FOR_SERVICE);
     }
 

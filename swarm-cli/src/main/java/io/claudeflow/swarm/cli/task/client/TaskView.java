@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.task.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,17 @@ public record TaskView(String name, @Nullable KubeObject resource, TaskStatus st
     /** Whether the values in the answers of the SwarmTask's items are looked up. */
     public boolean hasSources() {
         return resource != null && resource.json().at("/spec/each/sources").asBoolean();
+    }
+
+    /** How many of a subtask's items have ended, and how many it has. */
+    public record ItemCount(int ended, int all) {}
+
+    /** The count of the SwarmTask's first subtask. It is empty until the task has begun. */
+    public Optional<ItemCount> itemCount() {
+        return Optional.ofNullable(resource)
+                .map(task -> task.json().at("/status/subtasks/0/done").asText().split("/", -1))
+                .filter(done -> done.length == 2)
+                .map(done -> new ItemCount(Integer.parseInt(done[0]), Integer.parseInt(done[1])));
     }
 
     public boolean hasItems() {

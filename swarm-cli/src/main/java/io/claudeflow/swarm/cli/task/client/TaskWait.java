@@ -39,6 +39,8 @@ public final class TaskWait {
     private @Nullable FollowedJobs jobs;
     private volatile boolean over;
     private int loggedTenths;
+    private final Pace pace = new Pace();
+    private boolean saidPace;
 
     public TaskWait(KubeApi api, Terminal terminal) {
         this.api = api;
@@ -182,23 +184,29 @@ public final class TaskWait {
     }
 
     private void say(TaskView task) {
-        var step = TaskStep.of(task);
+        var status = task.status();
+        task.itemCount()
+                .ifPresent(items -> pace.observe(items.ended(), items.all(), status.calls(), status.waitsForService(),
+                        AwakeClock.SYSTEM.nanos()));
+        var step = pace.addTo(TaskStep.of(task));
         if (step.equals(lastLine)) {
             return;
         }
         lastLine = step;
-        var status = task.status();
         int tenths = status.hasCandidates() ? 0 : Objects.requireNonNullElse(status.progress(), 0) / 10;
         if (!brief || status.inputRequired() || !status.waitingCall().isEmpty()) {
             terminal.say(step);
+        } else if (!saidPace && status.waitsForService() && !pace.left().isEmpty()) {
+            saidPace = true;
+            terminal.say(task.label() + ": " + pace.addTo(status.message()));
         } else if (terminal.interactive() && !status.hasCandidates()) {
             // The names of the agents would push the count out of the line.
-            terminal.show(List.of(status.progress() == null ? step : status.progress() + " %  " + status.message()));
+            terminal.show(List.of(status.progress() == null ? step : pace.addTo(status.progress() + " %") + "  " + status.message()));
         } else if (tenths > loggedTenths) {
             loggedTenths = tenths;
-            terminal.say(task.label() + ": " + status.progress() + " %");
+            terminal.say(pace.addTo(task.label() + ": " + status.progress() + " %"));
         } else if (!status.phase().equals("Running") || status.execution().agents().isEmpty()
-                || status.waitsForService()) {
+                || status.waitsForService() && !saidPace) {
             CompletableFuture.delayedExecutor(STALLED.toSeconds(), TimeUnit.SECONDS).execute(() -> {
                 if (!over && step.equals(lastLine)) {
                     terminal.say(step);
