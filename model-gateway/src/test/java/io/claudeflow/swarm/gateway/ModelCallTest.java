@@ -10,6 +10,7 @@ import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.claudeflow.swarm.neural.adapter.http.GatewayForwarder;
 import java.io.IOException;
@@ -18,9 +19,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +78,22 @@ class ModelCallTest {
 
         assertEquals(429, gateway.chat().join().statusCode());
         assertEquals(List.of(0L, 37L), gateway.admitted.stream().map(call -> call.hold().toSeconds()).toList());
+    }
+
+    @Tag("thorough")
+    @Test
+    void aCallThatWaitsForARateLimitSaysWhyInAnInterimResponse() {
+        var reason = new CompletableFuture<String>();
+        gateway.answers.add(response -> {
+            gateway.admission = new HivemindReply.CallQueued();
+            var _ = response.setStatusCode(429).end("{}");
+        });
+        var answer = gateway.chatWithHints(hints -> reason.complete(hints.get(GatewayProtocol.WAIT_REASON)));
+
+        assertEquals("the provider 127.0.0.1 limits the rate of calls", reason.join());
+        gateway.answer(200, ANSWER);
+        gateway.admission = new HivemindReply.CallAdmitted("task", 0, 0);
+        assertEquals(ANSWER, answer.await().toString());
     }
 
     @Test

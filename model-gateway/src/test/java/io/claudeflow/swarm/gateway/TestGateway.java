@@ -28,7 +28,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -74,6 +79,7 @@ public final class TestGateway implements AutoCloseable {
     private final AwakeClock clock = new AwakeClock(() -> System.nanoTime() + skippedNanos.get(),
             System::currentTimeMillis);
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClientAgent hintedClient = vertx.createHttpClient();
 
     /** A request as the provider got it. */
     public record Received(String path, MultiMap headers, String body) {}
@@ -175,10 +181,23 @@ public final class TestGateway implements AutoCloseable {
         return post(url, "/chat/completions", "{'messages': []}");
     }
 
+    /** Returns the body of the answer. Java's own client hides interim responses. */
+    public Future<Buffer> chatWithHints(Handler<MultiMap> hints) {
+        return hintedClient
+                .request(new RequestOptions().setMethod(HttpMethod.POST)
+                        .setAbsoluteURI(url + GatewayProtocol.MODELS + "/chat/completions")
+                        .putHeader("Authorization", "Bearer " + TOKENS.of("ada", "ada"))
+                        .putHeader(GatewayProtocol.RUN, run().header()))
+                .compose(request -> request.earlyHintsHandler(hints).send("{}").compose(HttpClientResponse::body));
+    }
+
+    private GatewayProtocol.Run run() {
+        return new GatewayProtocol.Run(new StepKey("t", "", 1), choice, began);
+    }
+
     public CompletableFuture<HttpResponse<String>> post(String base, String path, String json) {
-        var run = new GatewayProtocol.Run(new StepKey("t", "", 1), choice, began);
         return client.sendAsync(HttpRequest.newBuilder(URI.create(base + GatewayProtocol.MODELS + path))
-                .headers("Authorization", "Bearer " + TOKENS.of("ada", "ada"), GatewayProtocol.RUN, run.header())
+                .headers("Authorization", "Bearer " + TOKENS.of("ada", "ada"), GatewayProtocol.RUN, run().header())
                 .method(json.isEmpty() ? "GET" : "POST", HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
                 .build(), HttpResponse.BodyHandlers.ofString());
     }
