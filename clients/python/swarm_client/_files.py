@@ -1,5 +1,6 @@
 """Uploads inputs, and downloads artifacts."""
 
+import filecmp
 import hashlib
 import logging
 import os
@@ -9,8 +10,12 @@ import subprocess
 import tempfile
 import warnings
 import zipfile
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from ._connection import Connection
 from ._errors import SwarmError, SwarmWarning
@@ -90,34 +95,89 @@ def upload(connection: Connection, files: Mapping[str, Path | bytes]) -> dict[st
         return {"upload": name}
 
 
+@dataclass
+class _Step:
+    """`follows` has the entries below .swarm-follows of its archive. It is empty for the task's own script, and for a step of an earlier release."""
+
+    name: str
+    follows: set[str]
+
+    @property
+    def subtask(self) -> str:
+        return self.name.split(".")[1] if self.name.startswith("sub.") else ""
+
+    def overrules(self, earlier: "_Step") -> bool:
+        if self.follows:
+            return f".swarm-follows/{earlier.subtask}/" in self.follows
+        return not self.subtask or self.subtask != earlier.subtask
+
+
 def download(connection: Connection, path: str, folder: Path) -> list[Path]:
-    files = set()
-    settled = set()
-    # The step that has ended last decides about a file. An empty folder below .swarm-deleted says that it has deleted it.
-    for stored in reversed(connection.send("memory", "GET", path).json()["archives"]):
-        with tempfile.TemporaryFile() as packed:
-            digest = hashlib.sha256()
-            for number in range(stored["parts"]):
-                part = connection.send("memory", "GET", f"{path}/{stored['step']}/{stored['attempt']}/{number}").content
-                digest.update(part)
-                packed.write(part)
-            if stored.get("digest") not in (None, digest.hexdigest()):
-                raise SwarmError(f"the artifacts of {stored['label']} are not those that it has stored; retry the task")
-            with zipfile.ZipFile(packed) as archive:
+    """A step replaces or deletes only the files of the steps that it follows. Other steps' contents for one path each get the name of their step."""
+    authors: dict[str, list[_Step]] = defaultdict(list)
+    versions: dict[str, list[tuple[_Step, Path]]] = defaultdict(list)
+
+    def claim(step: _Step, name: str) -> bool:
+        if any(later.overrules(step) for later in authors[name]):
+            return False
+        authors[name].append(step)
+        return True
+
+    files = []
+    with tempfile.TemporaryDirectory() as staging:
+        for number, stored in enumerate(reversed(connection.send("memory", "GET", path).json()["archives"])):
+            with fetch(connection, path, stored) as archive:
+                step = _Step(stored["step"], {name for name in archive.namelist() if name.startswith(".swarm-follows/")})
                 for entry in archive.infolist():
-                    if not entry.is_dir() and entry.filename not in settled:
-                        files.add(extract(archive, entry, folder))
-                    settled.add(entry.filename.removeprefix(".swarm-deleted/")[:-1] if entry.is_dir() else entry.filename)
+                    if not entry.is_dir() and claim(step, entry.filename):
+                        versions[entry.filename].append((step, extract(archive, entry, Path(staging, str(number)))))
+                    elif entry.is_dir() and entry.filename.startswith(".swarm-deleted/"):
+                        claim(step, entry.filename.removeprefix(".swarm-deleted/")[:-1])
+        for name, contents in versions.items():
+            first = contents[0][1]
+            if all(filecmp.cmp(first, other, shallow=False) for _, other in contents[1:]):
+                files.append(publish(first, folder, name))
+            else:
+                files += [publish(file, folder, own) for step, file in contents if claim(step, own := with_step(name, step))]
     if not files:
         raise SwarmError("the task has no artifacts; a step stores those that artifacts=[...] names when it succeeds")
     return sorted(files)
 
 
+@contextmanager
+def fetch(connection: Connection, path: str, stored: Mapping[str, Any]) -> Iterator[zipfile.ZipFile]:
+    with tempfile.TemporaryFile() as packed:
+        digest = hashlib.sha256()
+        for number in range(stored["parts"]):
+            part = connection.send("memory", "GET", f"{path}/{stored['step']}/{stored['attempt']}/{number}").content
+            digest.update(part)
+            packed.write(part)
+        if stored.get("digest") not in (None, digest.hexdigest()):
+            raise SwarmError(f"the artifacts of {stored['label']} are not those that it has stored; retry the task")
+        with zipfile.ZipFile(packed) as archive:
+            yield archive
+
+
 def extract(archive: zipfile.ZipFile, entry: zipfile.ZipInfo, folder: Path) -> Path:
-    if not (folder / entry.filename).resolve().is_relative_to(folder.resolve()):
-        raise SwarmError(f"the artifact {entry.filename} would be written outside {folder}")
     file = Path(archive.extract(entry, folder))
     # Only an executable file has the extra field for Unix.
     if b"nu\x0e\x00" in entry.extra:
         file.chmod(0o755)
     return file
+
+
+def with_step(name: str, step: _Step) -> str:
+    """The name of the step comes before the extensions, as in report~each.3.txt."""
+    dot = name.find(".", name.rfind("/") + 2)
+    at = len(name) if dot < 0 else dot
+    return f"{name[:at]}~{step.name.removeprefix('sub.')}{name[at:]}"
+
+
+def publish(file: Path, folder: Path, name: str) -> Path:
+    target = folder / name
+    if not target.resolve().is_relative_to(folder.resolve()):
+        raise SwarmError(f"the artifact {name} would be written outside {folder}")
+    target.parent.mkdir(parents=True, exist_ok=True)
+    shutil.copyfile(file, target)
+    shutil.copymode(file, target)
+    return target

@@ -2,11 +2,11 @@ package io.claudeflow.swarm.agent.artifact;
 
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
+import io.claudeflow.swarm.mesh.artifact.ArtifactMerge;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.files.FileVersion;
-import io.claudeflow.swarm.workspace.files.LatestArtifacts;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,19 +58,14 @@ public final class RunArtifacts {
             return;
         }
         var archives = client.list(key.taskUid(), "of=" + String.join(",", sources));
-        var producers = new HashMap<String, String>();
-        var latest = new LatestArtifacts();
-        for (var archive : archives.stream().filter(one -> one.isOf(sources)).toList().reversed()) {
-            var files = ArtifactFiles.unpack(archive.open(key.taskUid(), client::get), work, entry -> {
-                if (!entry.endsWith("/") && archive.subtask().equals(producers.put(entry, archive.subtask()))) {
-                    output.warn("several items of " + archive.subtask()
-                            + " have written the same file, and it got only the last one");
-                }
-                return latest.test(entry);
-            });
-            for (var file : files) {
-                fetched.put(file, version(work.resolve(file)));
-            }
+        var unpacked = ArtifactMerge.unpack(key.taskUid(), archives.stream().filter(one -> one.isOf(sources)).toList(),
+                client::get, work);
+        for (var file : unpacked.files()) {
+            fetched.put(file, version(work.resolve(file)));
+        }
+        if (!unpacked.renamed().isEmpty()) {
+            output.warn("several earlier steps have each written " + unpacked.renamed().getFirst()
+                    + ", so it has got one file from each of them, with ~ and the step in its name");
         }
     }
 
@@ -88,7 +83,7 @@ public final class RunArtifacts {
         if (paths.isEmpty()) {
             return;
         }
-        var found = new TreeSet<Path>();
+        var found = remaining(work);
         var matched = new ArrayList<Integer>();
         for (int index = 0; index < paths.size(); index++) {
             var some = ArtifactFiles.find(work, List.of(paths.get(index)));
@@ -109,7 +104,10 @@ public final class RunArtifacts {
         fetched.keySet()
                 .stream()
                 .filter(file -> !found.contains(file))
-                .forEach(file -> archive.put(LatestArtifacts.deletion(file), FileVersion.of(new byte[0])));
+                .forEach(file -> archive.put(ArtifactMerge.deletion(file), FileVersion.of(new byte[0])));
+        if (!archive.isEmpty() && key.path().startsWith(StepKey.SUB)) {
+            ArtifactMerge.following(sources).forEach(entry -> archive.put(entry, FileVersion.of(new byte[0])));
+        }
         var upload = client.upload(key.taskUid(), StoredArchive.step(key.path()), key.attempt(), output::warn);
         if (!archive.isEmpty()) {
             ZipFiles.write(archive, upload, Deflater.NO_COMPRESSION);
@@ -126,6 +124,19 @@ public final class RunArtifacts {
 
     /** The artifacts that the folder has now. */
     public Set<Path> find(Path work) throws IOException {
-        return ArtifactFiles.find(work, paths);
+        var found = remaining(work);
+        found.addAll(ArtifactFiles.find(work, paths));
+        return found;
+    }
+
+    /** The files of earlier steps that are still there. One that has got the name of its step may match none of the paths. */
+    private Set<Path> remaining(Path work) throws IOException {
+        var files = new TreeSet<Path>();
+        for (var file : fetched.keySet()) {
+            if (Files.isRegularFile(work.resolve(file)) && work.resolve(file).toRealPath().startsWith(work)) {
+                files.add(file);
+            }
+        }
+        return files;
     }
 }

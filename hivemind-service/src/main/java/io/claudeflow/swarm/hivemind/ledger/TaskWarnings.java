@@ -14,7 +14,6 @@ import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,12 +127,10 @@ public final class TaskWarnings {
             return;
         }
         var matched = new HashSet<Integer>();
-        var producers = new LinkedHashMap<String, List<Step>>();
         for (var step : task.steps()) {
             var output = step.finalOutput();
             if (output != null && outputs.completed(step)) {
                 matched.addAll(output.matchedArtifacts());
-                output.files().forEach(file -> producers.computeIfAbsent(file, _ -> new ArrayList<>()).add(step));
             }
         }
         var paths = task.spec().artifacts();
@@ -144,23 +141,6 @@ public final class TaskWarnings {
         if (!absent.isEmpty()) {
             warnings.add("artifacts: no step has produced " + String.join(", ", absent) + " in its working directory");
         }
-        producers.entrySet()
-                .stream()
-                .filter(file -> !inSequence(file.getValue()))
-                .findFirst()
-                .ifPresent(file -> warnings
-                        .add("artifacts: " + names(file.getValue()) + " have each produced " + file.getKey()
-                                + ", and only the last one is kept; let each step write under a name of its own"));
-    }
-
-    /** Whether each of these steps began after the one that ended before it, and so had its files. */
-    private boolean inSequence(List<Step> steps) {
-        var workflow = task.spec().workflow();
-        var ordered = steps.stream().sorted(Comparator.comparingLong(outputs::endedAt)).toList();
-        return IntStream.range(1, ordered.size()).allMatch(at -> {
-            var before = workflow.of(ordered.get(at - 1).path());
-            return before != null && workflow.ancestors(ordered.get(at).path()).contains(before.name());
-        });
     }
 
     /** Later steps go on without the result of an optional subtask that has failed, and a retry of it does not repeat them. */

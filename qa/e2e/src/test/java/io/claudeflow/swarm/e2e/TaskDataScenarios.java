@@ -96,6 +96,15 @@ abstract class TaskDataScenarios {
     }
 
     @Test
+    void itemsThatWriteTheSameArtifactKeepBothFiles() {
+        prints("""
+                task same 'artifacts: [n.txt], task: "echo got $(cat n*.txt)", subtasks: [{name: each, items: [a, b], task: "echo $ITEM > n.txt"}]'
+                k get swarmtask same -o 'jsonpath={.status.result}'
+                files same
+                """, "Completed", "got a b", "n~each.0.txt", "n~each.1.txt\n2 files");
+    }
+
+    @Test
     void maskedTextIsNeverWorkedOn() {
         prints("""
                 k create secret generic login --from-literal=username=app

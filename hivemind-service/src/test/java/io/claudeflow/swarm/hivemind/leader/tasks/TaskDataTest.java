@@ -231,16 +231,6 @@ class TaskDataTest extends TestLeader {
         assertEquals("[list/1, each, sum]", retry());
     }
 
-    @ParameterizedTest
-    @CsvSource({"first,true", "second,false"})
-    void twoStepsThatChangeAFileAreAWarningUnlessOneFollowsTheOther(String dependency, boolean warns) {
-        start(subtask("first", ":"), subtask("second", ":", "first"), subtask("third", ":", dependency));
-        List.of("first", "second", "third").forEach(step -> run(step, true, ""));
-
-        assertEquals(warns,
-                TaskStates.of(task(), null).output().warnings().toString().contains("have each produced out/a"));
-    }
-
     @Test
     void warningsAreShort() {
         start(subtask("each", ":").each(IntStream.range(0, 40).mapToObj(String::valueOf).toList()));
@@ -249,11 +239,9 @@ class TaskDataTest extends TestLeader {
         var warnings = TaskStates.of(task(), null).output().warnings();
 
         assertEquals("artifacts: no step has produced *.csv in its working directory", warnings.get(0));
-        assertTrue(warnings.get(1).startsWith("artifacts: item 0 and 39 other items have each produced out/a"),
-                warnings::toString);
-        assertEquals("item 0 and 29 other items: the result is cut", warnings.get(2));
+        assertEquals("item 0 and 29 other items: the result is cut", warnings.get(1));
         assertEquals(8, warnings.size());
-        assertTrue(warnings.getLast().startsWith("6 more"), warnings::toString);
+        assertTrue(warnings.getLast().startsWith("5 more"), warnings::toString);
     }
 
     private Future<TaskRequests.Logs> logs(TaskRequests.Caller caller, @Nullable String item, String after) {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -147,15 +148,21 @@ public final class ArtifactFiles {
 
     /** The same for some of its entries. {@code wanted} gets the name of each, also of a folder. */
     public static List<Path> unpack(InputStream archive, Path folder, Predicate<String> wanted) throws IOException {
+        return unpackAs(archive, folder, entry -> wanted.test(entry) ? folder.resolve(entry).normalize() : null);
+    }
+
+    /** The same with other names. {@code target} returns the file in the folder for the name of an entry; null: the entry is left out. */
+    static List<Path> unpackAs(InputStream archive, Path folder, Function<String, @Nullable Path> target)
+            throws IOException {
         var files = new ArrayList<Path>();
         try (var zip = new ZipInputStream(archive)) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                var file = folder.resolve(entry.getName()).normalize();
-                if (problem(entry.getName()) != null || file.equals(folder)) {
+                if (problem(entry.getName()) != null || folder.resolve(entry.getName()).normalize().equals(folder)) {
                     throw new IOException(
                             "the archive has the path '" + entry.getName() + "', which is not inside the folder");
                 }
-                if (wanted.test(entry.getName()) && !entry.isDirectory()) {
+                var file = target.apply(entry.getName());
+                if (file != null && !entry.isDirectory()) {
                     write(zip, folder, file, Arrays.equals(entry.getExtra(), EXECUTABLE));
                     files.add(folder.relativize(file));
                 }

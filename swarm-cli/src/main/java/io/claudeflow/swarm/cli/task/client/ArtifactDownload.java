@@ -1,26 +1,24 @@
 package io.claudeflow.swarm.cli.task.client;
 
 import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.cli.process.Scratch;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
+import io.claudeflow.swarm.mesh.artifact.ArtifactMerge;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
-import io.claudeflow.swarm.workspace.files.LatestArtifacts;
-import java.io.ByteArrayInputStream;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
-import java.util.zip.ZipOutputStream;
+import java.util.TreeMap;
 
 /** Unpacks the artifacts of a task into a folder, and shows the progress. One download, on one thread. */
 public final class ArtifactDownload {
@@ -41,43 +39,27 @@ public final class ArtifactDownload {
         var progress = new Progress(terminal, "downloaded", total);
         if (archives.isEmpty()) {
             throw new SwarmException(ErrorCode.NOT_FOUND, "there are no artifacts of " + task.name()
-                    + ": a step stores them when it succeeds, and a memory without persistence loses them when it restarts");
+                    + ": a step stores them when it succeeds, and a memory without volumes loses them when it restarts");
         }
         var real = Files.createDirectories(folder).toRealPath();
-        var files = new TreeSet<Path>();
-        var latest = new LatestArtifacts();
-        for (var archive : archives.reversed()) {
-            files.addAll(ArtifactFiles.unpack(archive.open(task.uid(), path -> progress.add(memory.part(path))), real,
-                    latest));
-        }
+        var files = ArtifactMerge.unpack(task.uid(), archives, path -> progress.add(memory.part(path)), real).files();
         files.forEach(file -> terminal.line(shown.resolve(file).toString().replaceAll("\\p{Cc}", "?")));
-        if (latest.replaced() > 0) {
-            terminal.say("swarm: several steps have produced " + latest.replaced()
-                    + " of these files; each is that of the step that ended last");
-        }
         terminal.say(Phrases.counted(files.size(), "file") + ", " + Progress.size(total));
     }
 
-    /** All artifacts of the task as one zip file in memory. Of several files with one path, it has the last. */
+    /** All artifacts of the task as one zip file in memory. */
     public static byte[] zip(MemoryClient memory, NamedTask task) throws IOException, InterruptedException {
         var archives = archives(memory, task, DataPiece.Kind.ARTIFACTS);
         Usage.require(archives.stream().mapToLong(StoredArchive::bytes).sum() <= MAX_ZIP_BYTES,
                 "the artifacts have more than 64 MiB; use: swarm task download " + task.name());
         var bytes = new ByteArrayOutputStream();
-        var latest = new LatestArtifacts();
-        try (var zip = new ZipOutputStream(bytes)) {
-            for (var archive : archives.reversed()) {
-                // Only the last byte shows whether the digest is right.
-                try (var stored = archive.open(task.uid(), memory::part);
-                        var files = new ZipInputStream(new ByteArrayInputStream(stored.readAllBytes()))) {
-                    for (var entry = files.getNextEntry(); entry != null; entry = files.getNextEntry()) {
-                        if (latest.test(entry.getName())) {
-                            zip.putNextEntry(new ZipEntry(entry.getName()));
-                            files.transferTo(zip);
-                        }
-                    }
-                }
+        try (var scratch = Scratch.create("swarm-artifacts-")) {
+            var folder = scratch.folder().toRealPath();
+            var files = new TreeMap<String, FileVersion>();
+            for (var file : ArtifactMerge.unpack(task.uid(), archives, memory::part, folder).files()) {
+                files.put(file.toString(), FileVersion.of(folder.resolve(file)));
             }
+            ZipFiles.write(files, bytes);
         }
         return bytes.toByteArray();
     }

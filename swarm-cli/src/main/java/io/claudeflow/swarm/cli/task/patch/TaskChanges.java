@@ -6,14 +6,13 @@ import io.claudeflow.swarm.cli.task.client.ArtifactDownload;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
+import io.claudeflow.swarm.mesh.artifact.ArtifactMerge;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.Folder;
-import io.claudeflow.swarm.workspace.files.LatestArtifacts;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.Closeable;
 import java.io.IOException;
@@ -117,11 +116,9 @@ public final class TaskChanges implements Closeable {
     public Changes readArtifacts(NamedTask task) throws IOException, InterruptedException {
         var changes = new Changes();
         var folder = Files.createDirectory(downloads.folder().resolve("artifacts")).toRealPath();
-        var latest = new LatestArtifacts();
-        for (var archive : ArtifactDownload.archives(memory, task, DataPiece.Kind.ARTIFACTS).reversed()) {
-            for (var file : ArtifactFiles.unpack(archive.open(task.uid(), memory::part), folder, latest)) {
-                changes.after().put(file.toString(), FileVersion.of(folder.resolve(file)));
-            }
+        var archives = ArtifactDownload.archives(memory, task, DataPiece.Kind.ARTIFACTS);
+        for (var file : ArtifactMerge.unpack(task.uid(), archives, memory::part, folder).files()) {
+            changes.after().put(file.toString(), FileVersion.of(folder.resolve(file)));
         }
         return changes;
     }
