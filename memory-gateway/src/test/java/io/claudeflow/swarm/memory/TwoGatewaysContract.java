@@ -22,6 +22,7 @@ import io.claudeflow.swarm.memory.store.Batches;
 import io.claudeflow.swarm.memory.taskdata.Logs;
 import io.claudeflow.swarm.memory.taskdata.Results;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
@@ -161,7 +162,7 @@ abstract class TwoGatewaysContract {
         deleted.clear();
         operatorDown = false;
         for (var namespace : List.of("user", "results", Artifacts.NAMESPACE, Logs.NAMESPACE, Results.OWNERS,
-                TaskData.CONVERSATIONS)) {
+                TaskData.CONVERSATIONS, StoredText.NAMESPACE)) {
             var all = list(namespace, "");
             one.ask(_ -> Batches.run(all, entry -> one.open.cache.delete(entry.id(), entry.stored().version())));
         }
@@ -230,6 +231,25 @@ abstract class TwoGatewaysContract {
         assertTrue(other.version(needed).isPresent());
     }
 
+    @Test
+    void theTextOfADocumentGoesWithItsLastTaskAndKeptAnswersStay() {
+        List.of("may", "june").forEach(task -> one.ask(data -> data.texts().put(task, "shared", new byte[100])));
+        one.ask(data -> data.texts().put("may", "own", new byte[100]));
+        var conversation = conversation("may/item", TaskData.ITEM_CONVERSATION_TYPE);
+        one.ask(data -> data.results().keepForReuse("answer", new Value("text/plain", new byte[1])));
+
+        deleted.add("may");
+        other.ask(data -> data.sweep().round());
+        assertEquals(List.of("shared"), list(StoredText.NAMESPACE, "").stream().map(text -> text.id().key()).toList());
+        assertFalse(other.version(conversation).isPresent());
+
+        deleted.add("june");
+        other.ask(data -> data.sweep().round());
+        assertEquals(List.of(), list(StoredText.NAMESPACE, ""));
+        assertEquals(List.of(), list(Results.OWNERS, ""));
+        assertEquals(1, list(ItemSettings.REUSE_NAMESPACE, "").size());
+    }
+
     private EntryId conversation(String key, String type) {
         var id = new EntryId(TaskData.CONVERSATIONS, key);
         one.ask(data -> data.results()
@@ -248,8 +268,6 @@ abstract class TwoGatewaysContract {
         var ofOlderAgent = one.result("gone", 200);
         other.result(Results.UNKNOWN_TASK, 200);
         deleted.add("gone");
-        one.ask(data -> data.sweep().round());
-        assertTrue(left.stream().allMatch(this::hasResult), "the room is not needed yet");
 
         int uploads = 0;
         while (left.stream().anyMatch(this::hasResult)) {
@@ -321,7 +339,7 @@ abstract class TwoGatewaysContract {
     @Test
     void withoutTheOperatorLogsAndTextsStillMakeRoomAndThenWritesWait() {
         one.ask(data -> data.logs().put(AGENT, "live", "task", 1, PART, true));
-        one.ask(data -> data.texts().put("digest", new byte[100]));
+        one.ask(data -> data.texts().put("live", "digest", new byte[100]));
         assertEquals(1, list(StoredText.NAMESPACE, "").size());
         operatorDown = true;
 

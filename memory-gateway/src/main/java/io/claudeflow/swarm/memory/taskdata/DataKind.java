@@ -9,11 +9,6 @@ public interface DataKind {
     /** The entries that say which tasks have such data. */
     TaskEntries.Range index();
 
-    /** Whether an entry of the index is of this kind. */
-    default boolean includes(Listed indexed) {
-        return true;
-    }
-
     /** The task of an entry of the index. */
     String taskUid(Listed indexed);
 

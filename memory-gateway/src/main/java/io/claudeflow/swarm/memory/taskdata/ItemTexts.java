@@ -8,29 +8,28 @@ import io.claudeflow.swarm.memory.entry.Labels;
 import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * Stores the texts of items, which belong to no task and give way when room is needed. A script has the token of its agent, so the
- * first text for a content stays until it expires, and no agent may read it.
+ * Stores the texts of items. Tasks own them as they own {@link Results}, so a text goes with its last task, and earlier when room is
+ * needed. A script has the token of its agent, so the first text for a content is never replaced, and no agent may read it.
  */
 public final class ItemTexts {
     private static final Labels LABELS = new Labels("item-text", List.of(), TaskEntries.NO_AGENT, 0, true, false);
-    /** A run that is repeated within this time writes nothing. */
-    private static final Duration RENEWAL = Duration.ofDays(1);
 
     private final TaskEntries entries;
+    private final Results results;
     private final Room room;
 
-    public ItemTexts(TaskEntries entries, Room room) {
+    public ItemTexts(TaskEntries entries, Results results, Room room) {
+        this.results = results;
         this.entries = entries;
         this.room = room;
     }
 
-    /** Stores a text, or renews its expiry. Fails with TooLarge or MemoryFull. */
-    public Future<Void> put(String content, byte[] text) {
+    /** Stores a text for a task, unless the content has another text. Fails with TooLarge or MemoryFull. */
+    public Future<Void> put(String taskUid, String content, byte[] text) {
         if (text.length > StoredText.MAX_BYTES) {
             return Future.failedFuture(new SwarmException(ErrorCode.TOO_LARGE,
                     "the text has " + text.length + " bytes, allowed are " + StoredText.MAX_BYTES));
@@ -38,16 +37,16 @@ public final class ItemTexts {
         var id = new EntryId(StoredText.NAMESPACE, content);
         var value = new Value("text/plain; charset=utf-8", text);
         var now = entries.now();
-        var wanted = Entry.first(value, LABELS, TaskEntries.ACCOUNT, now, now.plus(StoredText.RETENTION));
+        var wanted = Entry.first(value, LABELS, TaskEntries.ACCOUNT, now, null);
         return entries.read(id).compose(found -> {
-            if (found.isPresent()
-                    && (!has(found.get(), text) || found.get().updated().plus(RENEWAL).isAfter(now))) {
+            if (found.isPresent() && !has(found.get(), text)) {
                 return Future.succeededFuture();
             }
+            // An unchanged text is written too: its new version stops a sweep that has not seen the new owner.
             return room
-                    .writeExpendable(text.length,
-                            () -> entries.update(id,
-                                    before -> before == null || has(before, text) ? wanted : before))
+                    .writeExpendable(text.length, () -> results.addLastingOwner(taskUid, id)
+                            .compose(_ -> entries.update(id,
+                                    before -> before == null || has(before, text) ? wanted : before)))
                     .mapEmpty();
         });
     }

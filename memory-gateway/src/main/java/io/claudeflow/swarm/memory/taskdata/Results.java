@@ -31,8 +31,8 @@ import java.util.Set;
  * <p>A writer records the owner and then writes the value. The sweep reads the value's version, then its owners, and deletes only that
  * version. So a value that gains an owner meanwhile stays, whichever gateway writes it.
  *
- * <p>Owners and values expire after a week. Those of a job do not expire, and the sweep deletes them after their task. The conversations of a
- * table's completed items have no owner, because they give way in any case.
+ * <p>The sweep deletes a value soon after its last owner. Owners and values also expire after a week, except those of a job. The
+ * conversations of a table's completed items have no owner, because their key names their task.
  */
 public final class Results implements DataKind {
     public static final String OWNERS = "swarm.owners";
@@ -45,25 +45,20 @@ public final class Results implements DataKind {
 
     private final TaskEntries entries;
     private final Room room;
-    private final DataKind keptWithTasks = new DataKind() {
+    private final DataKind conversations = new DataKind() {
         @Override
         public TaskEntries.Range index() {
-            return Results.this.index();
+            return new TaskEntries.Range(TaskData.CONVERSATIONS, "", TaskEntries.ACCOUNT);
         }
 
         @Override
-        public boolean includes(Listed owner) {
-            return lasts(owner);
+        public String taskUid(Listed conversation) {
+            return conversation.id().key().split("/", 2)[0];
         }
 
         @Override
-        public String taskUid(Listed owner) {
-            return Results.this.taskUid(owner);
-        }
-
-        @Override
-        public Future<Long> drop(List<Listed> owners) {
-            return Results.this.drop(owners);
+        public Future<Long> drop(List<Listed> deleted) {
+            return entries.delete(deleted);
         }
     };
 
@@ -101,8 +96,7 @@ public final class Results implements DataKind {
 
     /** Deletes the oldest conversations of completed items until so many bytes are freed, or none is left. Completes with the freed bytes. */
     Future<Long> evictItemConversations(long bytes) {
-        return entries.deleteOldest(new TaskEntries.Range(TaskData.CONVERSATIONS, "", TaskEntries.ACCOUNT),
-                listed -> isOfItem(listed.stored().entry()), bytes);
+        return entries.deleteOldest(conversations.index(), listed -> isOfItem(listed.stored().entry()), bytes);
     }
 
     /** Makes a value last until the task is deleted, and completes with it. Empty: it is gone, or is no data of tasks. */
@@ -117,14 +111,17 @@ public final class Results implements DataKind {
                     .compose(
                             known -> known.isPresent() && known.get().expires() == null && value.get().expires() == null
                                     ? Future.succeededFuture()
-                                    : entries
-                                            .update(owner,
-                                                    _ -> lasting(
-                                                            OWNERSHIP.on(null, TaskEntries.ACCOUNT, entries.now())))
+                                    : addLastingOwner(taskUid, id)
                                             .compose(_ -> entries.update(id,
                                                     before -> lasting(before == null ? value.get() : before))))
                     .map(value);
         });
+    }
+
+    /** Records that a task needs a value until the task is deleted. Write the value afterwards. */
+    Future<Memory.Written> addLastingOwner(String taskUid, EntryId id) {
+        return entries.update(new EntryId(OWNERS, id + "/" + taskUid),
+                _ -> lasting(OWNERSHIP.on(null, TaskEntries.ACCOUNT, entries.now())));
     }
 
     private static Entry lasting(Entry entry) {
@@ -142,9 +139,9 @@ public final class Results implements DataKind {
                 .map(ids);
     }
 
-    /** The values of {@link #keepWithTask}, which need a sweep even while the memory has room. */
-    DataKind keptWithTasks() {
-        return keptWithTasks;
+    /** All archived conversations, also those without an owner. */
+    DataKind conversations() {
+        return conversations;
     }
 
     /** Stores the result of an item. It belongs to no task, so only its expiry or a person deletes it. Fails with MemoryFull. */

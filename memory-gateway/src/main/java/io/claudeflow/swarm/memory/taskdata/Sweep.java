@@ -8,13 +8,12 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Deletes tasks' data. Artifacts, logs and the results of jobs go soon after their task. Other results and conversations of deleted tasks stay for
- * their week unless the room is needed. After them go the uploads that nobody needs, the oldest conversations and texts of items, and the oldest logs. Nothing else of a
+ * Deletes tasks' data. Artifacts, logs, long results, conversations and the texts of items go soon after their last task. When room is
+ * needed, the uploads that nobody needs go too, and then the oldest conversations and texts of items, and the oldest logs. Nothing else of a
  * task that exists is ever deleted.
  */
 public final class Sweep implements Room.Reclaimer {
@@ -49,22 +48,21 @@ public final class Sweep implements Room.Reclaimer {
     public Future<?> round() {
         if (round.isComplete()) {
             // A bucket that refuses deletions must not keep the other kinds from being swept.
-            round = Future.join(artifacts.dropAbandoned().compose(_ -> resume(artifacts, UNLIMITED)),
-                    resume(results.keptWithTasks(), UNLIMITED),
-                    resume(logs, UNLIMITED).compose(_ -> store.exactUsage()).compose(this::relieve));
+            round = Future.join(artifacts.dropAbandoned().compose(_ -> resume(artifacts)),
+                    resume(results), resume(results.conversations()),
+                    resume(logs).compose(_ -> store.exactUsage()).compose(this::relieve));
         }
         return round;
     }
 
-    /** Results of deleted tasks, spare uploads, and the conversations and texts of items go from three quarters of the limit on, so that they never cause the warning at 80 %. */
+    /** Spare uploads and the conversations and texts of items go from three quarters of the limit on, so that they never cause the warning at 80 %. */
     private Future<?> relieve(MemoryReply.Usage usage) {
         long wanted = usage.taskLimitBytes() / 4;
         if (usage.taskRoomBytes() >= wanted) {
             return Future.succeededFuture();
         }
         return free(usage, wanted,
-                List.of(bytes -> resume(results, bytes), this::evictUploads, results::evictItemConversations,
-                        texts::evict))
+                List.of(this::evictUploads, results::evictItemConversations, texts::evict))
                 .compose(after -> reclaim(after, 0));
     }
 
@@ -114,8 +112,8 @@ public final class Sweep implements Room.Reclaimer {
         return entries.scan(kind.index(), "", pass).map(_ -> pass.freed);
     }
 
-    private Future<Long> resume(DataKind kind, long bytes) {
-        var pass = new Pass(kind, bytes, ROUND_ENTRIES);
+    private Future<Long> resume(DataKind kind) {
+        var pass = new Pass(kind, UNLIMITED, ROUND_ENTRIES);
         return entries.scan(kind.index(), cursors.getOrDefault(kind, ""), pass)
                 .onSuccess(cursor -> cursors.put(kind, cursor))
                 .map(_ -> pass.freed);
@@ -137,13 +135,12 @@ public final class Sweep implements Room.Reclaimer {
 
         @Override
         public Future<Boolean> visit(List<Listed> page) {
-            var own = page.stream().filter(kind::includes).toList();
-            var uids = own.stream()
+            var uids = page.stream()
                     .map(kind::taskUid)
                     .filter(uid -> !uid.equals(Results.UNKNOWN_TASK))
                     .collect(Collectors.toSet());
-            return (own.isEmpty() ? Future.succeededFuture(Set.<String>of()) : tasks.deleted(uids)).compose(deleted -> {
-                var left = own.stream().filter(indexed -> deleted.contains(kind.taskUid(indexed))).toList();
+            return tasks.deleted(uids).compose(deleted -> {
+                var left = page.stream().filter(indexed -> deleted.contains(kind.taskUid(indexed))).toList();
                 kept += page.size() - left.size();
                 return kind.drop(left);
             }).map(bytes -> {

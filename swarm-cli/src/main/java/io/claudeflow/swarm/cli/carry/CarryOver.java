@@ -14,7 +14,6 @@ import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
-import io.claudeflow.swarm.mesh.memory.StoredText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -89,7 +88,6 @@ public record CarryOver(KubeApi api, KubeObject from, KubeObject to, Terminal te
         try (var source = ServiceOptions.memory(api, old); var target = ServiceOptions.memory(api, ready)) {
             var copy = new MemoryCopy(source, target, terminal);
             counts.put("kept answer", copy.generated(ItemSettings.REUSE_NAMESPACE));
-            var _ = copy.generated(StoredText.NAMESPACE);
             counts.put("finding", copy.findings(source.knowledge(), target.knowledge()));
             counts.put("other value", copy.ownEntries());
         }

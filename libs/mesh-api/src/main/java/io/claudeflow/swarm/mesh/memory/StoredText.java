@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.mesh.memory;
 
-import java.time.Duration;
-
 /** What agents, gateways and the command agree on about the texts of items, from which corrections learn. */
 public final class StoredText {
     /** An agent stores a text with a PUT to {@code PATH/UID/CONTENT}. */
@@ -9,8 +7,6 @@ public final class StoredText {
     /** Its keys are the SHA-256 of the items' contents. Only people can read it. */
     public static final String NAMESPACE = "swarm.texts";
     public static final int MAX_BYTES = 32 << 10;
-    /** A person may correct a table when the next month's run updates it, and that run may be late. */
-    public static final Duration RETENTION = Duration.ofDays(45);
 
     private StoredText() {}
 }

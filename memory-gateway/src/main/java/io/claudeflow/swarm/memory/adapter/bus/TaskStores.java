@@ -41,7 +41,7 @@ public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts
         var artifacts = new Artifacts(memory, room, tasks, bucket, folder, clock);
         var results = new Results(entries, room);
         var logs = new Logs(entries, room);
-        var texts = new ItemTexts(entries, room);
+        var texts = new ItemTexts(entries, results, room);
         var sweep = new Sweep(store, entries, tasks, new UploadEviction(artifacts, memory, tasks, clock), results, logs,
                 texts);
         if (folder == null) {

@@ -90,7 +90,7 @@ public final class TaskDataRequests {
                     "the path of a text needs the UID of a task, and a SHA-256 in hexadecimal");
         }
         return hasRunStep(caller, taskUid).compose(allowed -> allowed
-                ? texts.put(content, body.getBytes())
+                ? texts.put(taskUid, content, body.getBytes())
                 : Future.<Void>failedFuture(new SwarmException(ErrorCode.FORBIDDEN,
                         "the agent may not store a text for " + taskUid + ", because it has run no step of that task")))
                 .map(ArtifactRequests.DONE);

@@ -116,7 +116,7 @@ paths:
           in: header
           description: |
             The UID of a task. Agents send it with a long result (`results/SHA256`) or a conversation. The entry is then kept for a week, or
-            until all of its tasks are deleted and its room is needed.
+            until all of its tasks are deleted.
           schema: {type: string}
         - {$ref: '#/components/parameters/ifMatch'}
         - {$ref: '#/components/parameters/ifNoneMatch'}
@@ -469,7 +469,7 @@ paths:
     put:
       operationId: writeText
       summary: Stores the text of an item, up to 32 KiB, so that corrections can learn from it. Agents call this.
-      description: An existing text is not replaced. It is kept for 45 days at most, and people read it in the namespace swarm.texts.
+      description: An existing text is not replaced. It is deleted with its last task, and people read it in the namespace swarm.texts.
       requestBody: {content: {text/plain: {}}}
       responses:
         '204': {description: The item has a text.}

@@ -40,7 +40,7 @@ record StoredTexts(Memory memory) {
         }
         return lost == 0
                 ? Optional.empty()
-                : Optional.of(new Loss(lost, "the shared memory lacks their text. It keeps that for "
-                        + StoredText.RETENTION.toDays() + " days after a run with sources, if it has room"));
+                : Optional.of(new Loss(lost, "the shared memory lacks their text. It keeps that after a"
+                        + " run with sources, as long as it has room"));
     }
 }
