@@ -1,9 +1,11 @@
 package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.task.client.Duplicates;
+import io.claudeflow.swarm.cli.task.client.Jobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskFinder;
 import io.claudeflow.swarm.cli.task.correction.CorrectionStore;
@@ -135,6 +137,7 @@ final class TableEndpoints {
         if (!warnings.isEmpty()) {
             throw new SwarmException(ErrorCode.INVALID, "the file would be incomplete: " + warnings.getFirst());
         }
+        Jobs.markCollected(swarm.api(), loaded.task(), JobLabel.EXTRACT);
         return HttpReply.of(200, "application/octet-stream", Buffer.buffer(bytes.toByteArray()));
     }
 }

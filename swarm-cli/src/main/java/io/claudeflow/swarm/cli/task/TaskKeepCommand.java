@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code swarm task keep}. */
 @Command(name = "keep", description = {"Keep jobs and their inputs until you delete them.",
-    "Otherwise a job expires 30 days after its end, and its inputs give way when room is needed."})
+    "Otherwise a job expires 30 days after its patch or table was applied, written or downloaded.",
+    "Its inputs give way earlier when room is needed."})
 public final class TaskKeepCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin

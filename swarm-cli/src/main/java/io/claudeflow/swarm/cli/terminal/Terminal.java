@@ -40,6 +40,7 @@ public final class Terminal {
     private int columns;
     /** Whether there are lines below the cursor that the next output has to erase. */
     private boolean showing;
+    private boolean ofProcess;
     private long measured = System.nanoTime();
 
     /** Creates a terminal of that size if {@code interactive}, else a pipe. */
@@ -71,6 +72,7 @@ public final class Terminal {
                 interactive ? number(size[0], DEFAULT_ROWS) : DEFAULT_ROWS,
                 interactive ? number(size[1], DEFAULT_COLUMNS) : DEFAULT_COLUMNS);
         terminal.showing = size.length > 2;
+        terminal.ofProcess = true;
         return terminal;
     }
 
@@ -176,6 +178,11 @@ public final class Terminal {
     /** Whether the reader of standard output has closed it, for example {@code head}. */
     public boolean closed() {
         return out.checkError();
+    }
+
+    /** Whether a file or a pipe has taken all of standard output. False for a screen, and for output that this process captures. */
+    public synchronized boolean redirected() {
+        return ofProcess && !interactive && !closed();
     }
 
     /** The raw stream, for picocli. */

@@ -13,12 +13,14 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Removes the Jobs of a SwarmTask that has ended, and the SwarmTask itself after {@code ttlSecondsAfterFinished}. One with the {@link JobLabel}
- * stays while its pull request is open. Blocks.
+ * stays until its result has been collected, and while its pull request is open. Blocks.
  */
 final class TaskExpiry {
     /** How long a scheduled run waits for its template to record it, before it is looked at again. */
     private static final Duration RECORDING = Duration.ofSeconds(1);
     private static final Duration PULL_REQUEST_INTERVAL = Duration.ofHours(6);
+    /** The annotation of a collected result changes no generation, so it may cause no reconciliation. */
+    private static final Duration COLLECTION_INTERVAL = Duration.ofDays(1);
 
     private final SwarmTaskParts parts;
     private final Schedules schedules;
@@ -49,8 +51,12 @@ final class TaskExpiry {
         if (seconds == null || task.getSpec().schedule() != null) {
             return again;
         }
+        var start = seconds == JobLabel.LIFETIME.toSeconds() ? ResultCollection.safeSince(task, ended) : Optional.of(ended);
+        if (start.isEmpty()) {
+            return again.or(() -> Optional.of(COLLECTION_INTERVAL));
+        }
         var left = Duration.between(now,
-                ended.plusSeconds(task.getSpec().repositories() == null
+                start.get().plusSeconds(task.getSpec().repositories() == null
                         ? seconds
                         : Math.max(seconds, Schedules.TIME_TO_READ.toSeconds())));
         if (left.isPositive()) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
@@ -13,9 +14,13 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.operator.TaskStateBuilder;
 import io.claudeflow.swarm.operator.TestTasks;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What becomes of a job after its end. */
 class EndedJobsTest extends ReconcilerFixture {
@@ -52,6 +57,33 @@ class EndedJobsTest extends ReconcilerFixture {
 
         assertEquals(List.of(new MemoryCommand.KeepWithTask(task.ledgerUid(), List.of("results/long"), false)),
                 commands);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            fix     | data: [{kind: changes, pieces: 1}]                                  |    | true
+            fix     | data: [{kind: changes, pieces: 1}], pullRequest: {state: Failed}    |    | true
+            fix     | data: [{kind: changes, pieces: 1}], pullRequest: {state: Delivered} |    | false
+            fix     | data: [{kind: log, pieces: 1}]                                      |    | false
+            extract | subtasks: [{name: each}]                                            |    | true
+            extract | subtasks: [{name: each}]                                            | -1 | true
+            extract | subtasks: [{name: each}]                                            | 0  | false
+            extract | subtasks: [{name: each}]                                            | 34 | true
+            """)
+    void aResultStaysUntilThirtyDaysAfterItsCollection(String kind, String status, @Nullable Integer collectedOnDay,
+            boolean staysForFiveWeeks) {
+        var ended = swarm.clock.instant().minus(Duration.ofDays(35));
+        var annotations = collectedOnDay == null
+                ? ""
+                : JobLabel.COLLECTED + ": '" + ended.plus(Duration.ofDays(collectedOnDay)) + "'";
+        TestTasks.patch(swarm, task, """
+                metadata: {labels: {swarm.claudeflow.io/job: %s}, annotations: {%s}}, spec: {ttlSecondsAfterFinished: 2592000}"""
+                .formatted(kind, annotations));
+        TestTasks.setStatus(swarm, task, "phase: Completed, finishedAt: '%s', %s".formatted(ended, status));
+
+        swarm.reconcile(reconciler, task);
+
+        assertEquals(staysForFiveWeeks, swarm.now(task) != null);
     }
 
     @Test

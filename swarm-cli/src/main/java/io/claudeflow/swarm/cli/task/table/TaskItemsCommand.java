@@ -109,6 +109,9 @@ public final class TaskItemsCommand implements Callable<Integer> {
                     printCandidates(api, task);
                 }
             }
+            if ((output == Format.csv || output == Format.json) && query().isEmpty()) {
+                TableCollection.record(api, task, file, terminal);
+            }
         }
         return ExitCode.OK;
     }

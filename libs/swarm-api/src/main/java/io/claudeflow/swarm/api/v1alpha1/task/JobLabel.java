@@ -9,8 +9,10 @@ public final class JobLabel {
     public static final String NAME = "swarm.claudeflow.io/job";
     public static final String FIX = "fix";
     public static final String EXTRACT = "extract";
-    /** The {@code ttlSecondsAfterFinished} of a new job. */
+    /** The {@code ttlSecondsAfterFinished} of a new job. This default begins only when the job's patch or table is {@link #COLLECTED}. */
     public static final Duration LIFETIME = Duration.ofDays(30);
+    /** The annotation with the time (RFC 3339) at which the job's patch or table was last applied, written or downloaded. */
+    public static final String COLLECTED = "swarm.claudeflow.io/collected";
 
     private JobLabel() {}
 
