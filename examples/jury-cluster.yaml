@@ -6,7 +6,6 @@ spec:
   topology: mesh
   replicas: 0
   consensusThreshold: 0.66
-  sandbox: true
   agentTemplate:
     llm: {}                      # a local model; or endpoint, model and secretRef of a provider
 ---

@@ -6,7 +6,6 @@ metadata:
 spec:
   topology: mesh
   replicas: 3
-  sandbox: true
   hiveMind: {replicas: 1}
   memory: {replication: 1, persistence: true}
   neural: {enabled: false}

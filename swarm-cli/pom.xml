@@ -16,7 +16,6 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>documents</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>sandbox</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>operator-verticle</artifactId></dependency>

@@ -4,7 +4,6 @@ metadata: {name: code-analyzer}
 spec:
   topology: hierarchical
   hiveMind: {enabled: true, replicas: 1}
-  sandbox: true
   agentTemplate:
     llm: {}
   autoscaling:

@@ -4,6 +4,8 @@ metadata: {name: change}
 spec:
   tools: [shell]
   approve: [shell]
+  # The approved command changes a file of the machine, which the sandbox would hide.
+  sandbox: false
   budget: {tokens: 50000, turns: 6}
   retries: {limit: 0}
   parameters:

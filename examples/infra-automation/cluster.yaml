@@ -6,6 +6,5 @@ spec:
   ringOrder: [planner, validator, executor, monitor]
   replicas: 4
   hiveMind: {enabled: true, replicas: 1}
-  sandbox: true
   agentTemplate:
     llm: {}

@@ -6,7 +6,6 @@ spec:
   consensusThreshold: 0.66
   replicas: 0
   hiveMind: {enabled: true, replicas: 1}
-  sandbox: true
   agentTemplate:
     llm: {}
 ---

@@ -3069,7 +3069,8 @@ spec:
               sandbox:
                 description: Whether steps that ask for a sandbox get one in their
                   pod, which hides its tokens and other steps. The nodes need Linux
-                  5.19 with Landlock. Default false; a local swarm always has a sandbox.
+                  5.19 with Landlock. Default true. With false, those steps run without
+                  one. A local swarm always has a sandbox.
                 type: boolean
               strategy:
                 default: parallel

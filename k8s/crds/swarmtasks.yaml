@@ -720,6 +720,12 @@ spec:
                   type: string
                 maxItems: 8
                 type: array
+              network:
+                description: Whether commands in the sandbox have the network. By
+                  default only the set-up on the unchanged inputs has it, and the
+                  task stops if its check seems to need it. With false, the task goes
+                  on.
+                type: boolean
               nodeSelector:
                 additionalProperties:
                   type: string
@@ -1102,9 +1108,8 @@ spec:
                 type: string
               sandbox:
                 description: 'Whether scripts and a model''s shell run in a sandbox.
-                  On a cluster, the SwarmCluster needs spec.sandbox too. Default:
-                  only a model''s shell and its checks, in a task with inputs or uploaded
-                  items.'
+                  Default: a model''s shell, the checks of its work, and the scripts
+                  that get its files.'
                 type: boolean
               schedule:
                 description: Makes this a template, which does not run itself but
@@ -1868,14 +1873,15 @@ spec:
             (has(self.spec.inputs) ? has(oldSelf.spec.inputs) && self.spec.inputs
             == oldSelf.spec.inputs : !has(oldSelf.spec.inputs)) && (has(self.spec.languageModels)
             ? has(oldSelf.spec.languageModels) && self.spec.languageModels == oldSelf.spec.languageModels
-            : !has(oldSelf.spec.languageModels)) && (has(self.spec.nodeSelector) ?
-            has(oldSelf.spec.nodeSelector) && self.spec.nodeSelector == oldSelf.spec.nodeSelector
-            : !has(oldSelf.spec.nodeSelector)) && (has(self.spec.onExit) ? has(oldSelf.spec.onExit)
-            && self.spec.onExit == oldSelf.spec.onExit : !has(oldSelf.spec.onExit))
-            && (has(self.spec.parameters) ? has(oldSelf.spec.parameters) && self.spec.parameters
-            == oldSelf.spec.parameters : !has(oldSelf.spec.parameters)) && (has(self.spec.persistentVolumes)
-            ? has(oldSelf.spec.persistentVolumes) && self.spec.persistentVolumes ==
-            oldSelf.spec.persistentVolumes : !has(oldSelf.spec.persistentVolumes))
+            : !has(oldSelf.spec.languageModels)) && (has(self.spec.network) ? has(oldSelf.spec.network)
+            && self.spec.network == oldSelf.spec.network : !has(oldSelf.spec.network))
+            && (has(self.spec.nodeSelector) ? has(oldSelf.spec.nodeSelector) && self.spec.nodeSelector
+            == oldSelf.spec.nodeSelector : !has(oldSelf.spec.nodeSelector)) && (has(self.spec.onExit)
+            ? has(oldSelf.spec.onExit) && self.spec.onExit == oldSelf.spec.onExit
+            : !has(oldSelf.spec.onExit)) && (has(self.spec.parameters) ? has(oldSelf.spec.parameters)
+            && self.spec.parameters == oldSelf.spec.parameters : !has(oldSelf.spec.parameters))
+            && (has(self.spec.persistentVolumes) ? has(oldSelf.spec.persistentVolumes)
+            && self.spec.persistentVolumes == oldSelf.spec.persistentVolumes : !has(oldSelf.spec.persistentVolumes))
             && (has(self.spec.preferredSpecialization) ? has(oldSelf.spec.preferredSpecialization)
             && self.spec.preferredSpecialization == oldSelf.spec.preferredSpecialization
             : !has(oldSelf.spec.preferredSpecialization)) && (has(self.spec.protect)

@@ -75,7 +75,7 @@ class Access(OnSwarm):
         Proxy.port = int(cls.serve(functools.partial(Files, directory=folder), tls).rpartition(":")[2])
         kubectl("create", "configmap", "company-ca", f"--from-file={folder}/ca.crt")
         cls.addClassCleanup(kubectl, "delete", "configmap", "company-ca")
-        cls.spec = {"hiveMind": {"replicas": 1}, "memory": {"type": "redis"}, "kubernetesAccess": {"agents": True, "jobs": True},
+        cls.spec = {"sandbox": False, "hiveMind": {"replicas": 1}, "memory": {"type": "redis"}, "kubernetesAccess": {"agents": True, "jobs": True},
                     "network": {"proxy": {"url": cls.serve(Proxy)}, "trustedCa": {"configMap": "company-ca"}}, "agentTemplate": {}}
         super().setUpClass()
 
@@ -109,7 +109,7 @@ class Access(OnSwarm):
         script = "ls /var/run/secrets"
         self.assertEqual("swarm", self.swarmtask("sandbox", script, execution="job", sandbox=True))
         self.assertIn("ran without a sandbox", get("swarmtask", "sandbox")["status"]["warnings"][0])
-        with self.assertRaisesRegex(TaskFailed, "spec.sandbox: true in the SwarmCluster"):
+        with self.assertRaisesRegex(TaskFailed, "spec.sandbox: false from the SwarmCluster"):
             self.swarm.run(script, sandbox=True, retries={"limit": 0})
 
     def test_all_agents_increment_an_entry_that_is_shared_with_a_star(self):

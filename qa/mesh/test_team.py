@@ -45,7 +45,7 @@ class Team(OnSwarm):
         cls.addClassCleanup(kubectl, "delete", "rolebinding", "swarm-editors", "swarm-viewers")
         for person in ("ada", "bob", "eve"):
             cls.create_kubeconfig(person)
-        cls.spec = {"topology": "mesh", "replicas": 1, "sandbox": True, "kubernetesAccess": {"agents": True}, "neural": {"enabled": False},
+        cls.spec = {"topology": "mesh", "replicas": 1, "kubernetesAccess": {"agents": True}, "neural": {"enabled": False},
                     "hiveMind": {"replicas": 1, "backupEnabled": True}, "memory": {"replication": 1, "persistence": True},
                     "agentTemplate": {"maxConcurrentTasks": 4, "llm": {"endpoint": cls.serve(ShellUser) + "/v1", "model": "scripted"}}}
         super().setUpClass()

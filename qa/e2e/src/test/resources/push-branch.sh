@@ -5,7 +5,7 @@ apiVersion: swarm.claudeflow.io/v1alpha1
 kind: SwarmTask
 metadata: {name: spelling}
 spec:
-  sandbox: true
+  network: true
   inputs: [{git: {url: "https://example.com/shop.git", ref: main, secretRef: {name: git}}}]
   environment: [{name: TOKEN, valueFrom: {secretKeyRef: {name: git, key: token}}}]
   subtasks: [{name: edit, executor: llm, task: Correct the spelling in README.md.}]

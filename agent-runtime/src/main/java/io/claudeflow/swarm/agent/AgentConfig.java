@@ -96,7 +96,7 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
         inherited.putAll(ProxyVariables.of(environment.variables()));
         authorities.addTo(inherited);
         var kubernetes = KubernetesAccess.from(settings, environment);
-        boolean sandbox = settings.flag(AgentVariables.SANDBOX, false);
+        boolean sandbox = settings.flag(AgentVariables.SANDBOX, true);
         var leaseClock = LeaseClock.from(settings);
         settings.check();
         return new AgentConfig(gateway, new SessionConfig(tokenFile, version(), once, leaseClock),

@@ -172,6 +172,15 @@ public final class RunFiles implements AutoCloseable {
         return earlier.paths();
     }
 
+    /** The changes of earlier steps, or for a check those of its candidate. Call it after {@link #base}. */
+    Changes earlier() {
+        return earlier;
+    }
+
+    Set<Path> artifactsIn(WorkingCopy copy) throws IOException {
+        return artifacts.find(copy.folder().root());
+    }
+
     /** Whether the folder begins without anything that another step has produced. Call it after {@link #base}. */
     public boolean unchanged() {
         return earlier.isEmpty() && (earlierSubtasks.isEmpty() || !hasArtifacts());

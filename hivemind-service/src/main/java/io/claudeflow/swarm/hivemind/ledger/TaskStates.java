@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.ledger;
 
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.patch.BaselineStop;
+import io.claudeflow.swarm.hivemind.ledger.patch.NetworkStop;
 import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.patch.TurnReports;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
@@ -55,6 +56,9 @@ public final class TaskStates {
     private static List<String> codes(Task task) {
         if (task.phase() != TaskPhase.FAILED) {
             return TaskProgress.firstWait(task).isPresent() ? List.of(TaskCodes.WAITING_FOR_SERVICE) : List.of();
+        }
+        if (NetworkStop.hasStopped(task)) {
+            return List.of(TaskCodes.CHECK_LACKS_NETWORK);
         }
         if (BaselineStop.hasStoppedAsMissing(task)) {
             return List.of(TaskCodes.CHECK_LACKS_DEPENDENCY);

@@ -22,4 +22,14 @@ public interface Isolation {
     default Map<String, String> variables(Map<String, String> ofCommand) {
         return ofCommand;
     }
+
+    /** How many processes of the sandbox itself may outlast the command for a moment. */
+    default int ownProcesses() {
+        return 0;
+    }
+
+    /** Whether the command has a loopback of its own, so that its ports cannot collide with those of other commands. */
+    default boolean hasOwnLoopback() {
+        return false;
+    }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,7 +19,8 @@ import java.util.List;
  * A program that restricts itself with Linux's Landlock, and then replaces itself with a command. It has to be a process of its own: the command of a
  * restricted thread of the agent could read the agent's memory through /proc. It uses nothing but the JDK, and no lambdas, so that it starts quickly.
  *
- * <p>The arguments are pairs of rights and a path, then {@code --} and the command. The command gets the variables that begin with {@link #PREFIX}.
+ * <p>The first argument lists closed TCP ports, with commas between them. Unless it is empty, the ports below {@link #FIRST_OPEN_PORT} are closed too.
+ * Pairs of rights and a path follow, then {@code --} and the command. The command gets the variables that begin with {@link #PREFIX}.
  */
 public final class Landlock {
     /** Keeps variables such as LD_PRELOAD and JAVA_TOOL_OPTIONS from having an effect before the restriction. */
@@ -34,6 +36,14 @@ public final class Landlock {
     /** Begins the line of /proc/PID/limits by which the agent knows a sandboxed process. Linux ignores that limit, and no process can raise it again. */
     public static final String MARKING_LIMIT = "Max file locks";
 
+    /** A process without privileges cannot listen below this port, so no test needs to connect there. */
+    static final int FIRST_OPEN_PORT = 1_024;
+    /** Linux 6.7 is the first that filters ports. */
+    public static final int VERSION_WITH_PORTS = 4;
+
+    static final int LAST_PORT = 65_535;
+    private static final long CONNECT_TCP = 1 << 1;
+    private static final int RULE_NET_PORT = 2;
     private static final long RIGHTS_OF_VERSION_2 = (1 << 14) - 1;
     private static final long TRUNCATE = 1 << 14;
     private static final long RESOLVE_UNIX = 1 << 16;
@@ -77,7 +87,8 @@ public final class Landlock {
         long program = string(command.getFirst());
         long arguments = strings(command);
         long environment = strings(variables);
-        int ruleset = ruleset(words.subList(words.indexOf(Landlock.class.getName()) + 1, end));
+        int first = words.indexOf(Landlock.class.getName()) + 1;
+        int ruleset = ruleset(words.get(first), words.subList(first + 1, end));
         require("prctl", PR_SET_CHILD_SUBREAPER, 1);
         require("setrlimit", RLIMIT_LOCKS, struct(0, 0));
         require("prctl", PR_SET_NO_NEW_PRIVS, 1);
@@ -87,11 +98,16 @@ public final class Landlock {
         require("execve", program, arguments, environment);
     }
 
-    private static int ruleset(List<String> rules) {
+    private static int ruleset(String closedPorts, List<String> rules) {
         int version = version();
+        boolean filtersPorts = !closedPorts.isEmpty() && version >= VERSION_WITH_PORTS;
         long handled = RIGHTS_OF_VERSION_2 | (version >= 3 ? TRUNCATE : 0) | (version >= 9 ? RESOLVE_UNIX : 0);
         int ruleset = require("syscall", CREATE_RULESET,
-                struct(handled, 0, version >= 6 ? SCOPE_SOCKETS_AND_SIGNALS : 0), 3 * Long.BYTES);
+                struct(handled, filtersPorts ? CONNECT_TCP : 0, version >= 6 ? SCOPE_SOCKETS_AND_SIGNALS : 0),
+                3 * Long.BYTES);
+        if (filtersPorts) {
+            allowPorts(ruleset, closedPorts);
+        }
         for (int at = 0; at < rules.size(); at += 2) {
             int file = call("open", string(rules.get(at + 1)), O_PATH);
             // A path that cannot be opened stays forbidden.
@@ -102,6 +118,26 @@ public final class Landlock {
             }
         }
         return ruleset;
+    }
+
+    /** Landlock has only rules that allow a single port, and the server of a test may listen on any port. */
+    private static void allowPorts(int ruleset, String closedPorts) {
+        var closed = new boolean[LAST_PORT + 1];
+        for (var port : closedPorts.split(",", -1)) {
+            closed[Integer.parseInt(port)] = true;
+        }
+        var rules = new long[2 * (LAST_PORT + 1)];
+        for (int port = FIRST_OPEN_PORT; port <= LAST_PORT; port++) {
+            rules[2 * port] = CONNECT_TCP;
+            rules[2 * port + 1] = port;
+        }
+        long first = struct(rules);
+        var syscall = function("syscall");
+        for (int port = FIRST_OPEN_PORT; port <= LAST_PORT; port++) {
+            if (!closed[port] && call(syscall, ADD_RULE, ruleset, RULE_NET_PORT, first + 2L * Long.BYTES * port) < 0) {
+                refuse("syscall", ADD_RULE);
+            }
+        }
     }
 
     /** One character for each byte, because Java would replace the bytes that the locale cannot decode. */
@@ -132,18 +168,28 @@ public final class Landlock {
     private static int require(String function, long... arguments) {
         int result = call(function, arguments);
         if (result < 0) {
-            call("perror",
-                    string("the node refuses the sandbox's call " + function + "(" + arguments[0] + ")"));
-            call("_exit", CANNOT_EXECUTE);
+            refuse(function, arguments[0]);
         }
         return result;
     }
 
+    private static void refuse(String function, long firstArgument) {
+        call("perror", string("the node refuses the sandbox's call " + function + "(" + firstArgument + ")"));
+        call("_exit", CANNOT_EXECUTE);
+    }
+
+    private static MemorySegment function(String name) {
+        return Linker.nativeLinker().defaultLookup().findOrThrow(name);
+    }
+
     private static int call(String function, long... arguments) {
+        return call(function(function), arguments);
+    }
+
+    private static int call(MemorySegment function, long... arguments) {
         var all = Arrays.copyOf(arguments, 5);
         try {
-            return (int) FUNCTION.invokeExact(Linker.nativeLinker().defaultLookup().findOrThrow(function), all[0],
-                    all[1], all[2], all[3], all[4]);
+            return (int) FUNCTION.invokeExact(function, all[0], all[1], all[2], all[3], all[4]);
         } catch (Throwable e) {
             throw new IllegalStateException(function + " could not be called", e);
         }

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.sandbox;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -18,8 +17,11 @@ import java.util.stream.Stream;
 /**
  * The sandbox of one step in a pod, where no Linux namespaces can be created. The step's commands can read the container image, and can write to their
  * own folders and to the task volumes. Any other mount may hold a secret, so it is hidden.
+ *
+ * @param rules the arguments of {@link Landlock} that grant rights on files
+ * @param closedPorts the TCP ports to which commands cannot connect
  */
-public record PodSandbox(List<String> launcher, StepFolder folder) implements Isolation {
+public record PodSandbox(List<String> rules, List<Integer> closedPorts, StepFolder folder) implements Isolation {
     private static final List<String> STANDARD_MOUNTS = List.of("/proc", "/sys", "/etc/hosts", "/etc/hostname",
             "/etc/resolv.conf", "/etc/passwd", "/etc/group");
     /** Container runtimes mount GPU drivers below these folders. */
@@ -62,7 +64,15 @@ public record PodSandbox(List<String> launcher, StepFolder folder) implements Is
                 .stream()
                 .filter(inner -> Files.isDirectory(inner, LinkOption.NOFOLLOW_LINKS))
                 .forEach(inner -> rights.put(inner, Landlock.ALL));
-        return new PodSandbox(launcher(rights), folder);
+        return new PodSandbox(rights.entrySet()
+                .stream()
+                .flatMap(rule -> Stream.of(rule.getValue().toString(), rule.getKey().toString()))
+                .toList(), List.of(), folder);
+    }
+
+    /** The same sandbox without the network, as far as Landlock can close it. */
+    PodSandbox closing(List<Integer> proxyPorts) {
+        return new PodSandbox(rules, Stream.concat(ClosedPorts.ALWAYS.stream(), proxyPorts.stream()).toList(), folder);
     }
 
     static void requireVersion(int version) throws IOException {
@@ -71,7 +81,7 @@ public record PodSandbox(List<String> launcher, StepFolder folder) implements Is
                     + (version < 0 ? "the pod cannot use Landlock" : "the node's Landlock is too old")
                     + " (Linux " + System.getProperty("os.version")
                     + "); use nodes with Linux 5.19 or newer on which Landlock is enabled."
-                    + " To run the task without a sandbox, use --no-sandbox or spec.sandbox: false");
+                    + " To run the task without a sandbox, use --no-sandbox or spec.sandbox: false; for all tasks, set spec.sandbox: false in the SwarmCluster");
         }
     }
 
@@ -104,22 +114,14 @@ public record PodSandbox(List<String> launcher, StepFolder folder) implements Is
                 : Stream.of(path);
     }
 
-    /** Builds the command line of the JVM that applies the Landlock rules. Without -Xrs, the step's command would start with SIGQUIT blocked. */
-    private static List<String> launcher(Map<Path, Long> rights) {
-        var jar = Path.of(URI.create(Landlock.class.getProtectionDomain().getCodeSource().getLocation().toString()));
-        var arguments = new ArrayList<>(
-                List.of(System.getProperty("java.home") + "/bin/java", "-Xint", "-Xrs", "-Xmx32m",
-                        "-XX:+UseSerialGC", "-XX:-UsePerfData",
-                        "-XX:+DisableAttachMechanism", "-Xlog:disable", "--enable-native-access=ALL-UNNAMED", "-cp",
-                        jar.toString(), Landlock.class.getName()));
-        rights.forEach((path, allowed) -> arguments.addAll(List.of(allowed.toString(), path.toString())));
-        arguments.addAll(List.of("--", "/usr/bin/env"));
-        return arguments;
-    }
-
     @Override
     public List<String> wrap(List<String> command, Path work, Path root) {
-        return Stream.concat(launcher.stream(), command.stream()).toList();
+        var ports = closedPorts.stream().map(String::valueOf).collect(Collectors.joining(","));
+        return Stream
+                .of(SmallJvm.command(SmallJvm.JAR, Landlock.class), List.of(ports), rules,
+                        List.of("--", "/usr/bin/env"), command)
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override

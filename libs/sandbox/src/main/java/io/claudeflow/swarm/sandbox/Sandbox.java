@@ -3,6 +3,7 @@ package io.claudeflow.swarm.sandbox;
 import io.claudeflow.swarm.workspace.environment.Borrowed;
 import io.claudeflow.swarm.workspace.environment.CredentialFiles;
 import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.environment.NetworkNeed;
 import io.claudeflow.swarm.workspace.environment.StepMount;
 import io.claudeflow.swarm.workspace.environment.StepView;
 import java.io.IOException;
@@ -10,14 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps commands from the user's files, the agent's tokens and other steps. Any thread; blocks. */
+/** Keeps commands from the user's files, the agent's tokens, other steps and the network. Any thread; blocks. */
 public final class Sandbox {
     private static final Path SEATBELT = Path.of("/usr/bin/sandbox-exec");
 
@@ -25,7 +29,7 @@ public final class Sandbox {
     private static final Duration TEST_LIMIT = Duration.ofMinutes(1);
 
     private final SandboxConfig config;
-    private boolean tried;
+    private final Set<Network> tried = EnumSet.noneOf(Network.class);
     /** The way that has worked last. */
     private volatile Overlays overlays = Overlays.OUTER_NAMESPACE;
 
@@ -90,17 +94,19 @@ public final class Sandbox {
     }
 
     /**
-     * Plans the sandbox for all commands of a step, and adapts their variables. Call it before the first one runs. Fails if this machine cannot make a
-     * sandbox.
+     * Plans the sandbox for all commands of a step, and adapts their variables. Call it before the first one runs.
+     *
+     * @param agentPort the port on 127.0.0.1 that commands reach even without the network
      */
-    public Isolation of(StepFolder folder, Map<String, String> variables, StepView view) throws IOException {
-
+    public StepSandbox of(StepFolder folder, Map<String, String> variables, StepView view, int agentPort)
+            throws IOException {
         variables.putIfAbsent("CLAUDE_CODE_TMPDIR", folder.temporary().toString());
         if (config.privateFolders().isEmpty()) {
             var pod = PodSandbox.of(config, folder);
-            tryOnce(pod, "/usr/bin/env", folder,
+            var proxies = ClosedPorts.ofProxies(variables);
+            return network -> tested(network == Network.CLOSED ? pod.closing(proxies) : pod, network, "/usr/bin/env",
+                    folder,
                     () -> "check that the pod's seccomp profile allows Landlock, and that its volumes are folders");
-            return pod;
         }
         Files.createDirectory(folder.sandboxTemporary());
         // The folder behind /tmp is a mount of its own, so that it cannot be replaced by a link.
@@ -108,7 +114,7 @@ public final class Sandbox {
         config.volumes().paths().forEach(volume -> writable.add(config.volumes().real(volume.toString())));
         var plan = SandboxPlan.of(Stream.concat(config.privateFolders().stream(), view.projects().stream()).toList(),
                 variables.getOrDefault("PATH", ""),
-                Stream.concat(Stream.of(config.caBundle()), view.readable().stream()).toList(),
+                Stream.concat(Stream.of(config.caBundle(), SmallJvm.JAVA_HOME), view.readable().stream()).toList(),
                 writable,
                 path -> view.replaces(path) && !path.startsWith(config.machineFolder()));
         view.readable().addAll(plan.readable());
@@ -118,37 +124,83 @@ public final class Sandbox {
             Executables.install(Sandbox.class, "mktemp", programs, config.path());
             variables.put("PATH", programs + ":" + variables.get("PATH"));
             variables.put(SeatbeltProfile.FOLDER_VARIABLE, SeatbeltProfile.folderName(folder));
+            return network -> tested(seatbelt(plan, view, folder, network), network, "true", folder,
+                    () -> advice(Path.of("/")));
         }
         var way = overlays;
-        Isolation local = (command, _, _) -> wrap(command, plan, view, way, folder);
-        tryOnce(local, "true", folder, () -> advice(Path.of("/")));
-        return local;
+        var loopback = new OwnLoopback(folder, agentPort);
+        return new StepSandbox() {
+            @Override
+            public Isolation with(Network network) throws IOException {
+                return tested(bubblewrap(plan, view, way, folder, network, network == Network.CLOSED ? loopback : null),
+                        network, "true", folder, () -> advice(Path.of("/")));
+            }
+
+            @Override
+            public void close() throws IOException {
+                loopback.close();
+            }
+        };
     }
 
-    /** A sandbox that cannot start would otherwise look like a command that fails, for example like a check that rejects a patch. */
-    private synchronized void tryOnce(Isolation sandbox, String command, StepFolder folder, Supplier<String> advice)
-            throws IOException {
-        if (!tried) {
+    /** Tries each kind of sandbox once. One that cannot start would otherwise look like a command that fails, for example like a check that rejects a patch. */
+    private synchronized Isolation tested(Isolation sandbox, Network network, String command, StepFolder folder,
+            Supplier<String> advice) throws IOException {
+        if (!tried.contains(network)) {
             var problem = IsolationProbe.failure(sandbox.wrap(List.of(command), folder.work(), folder.root()),
                     config.path(), TEST_LIMIT);
             if (problem.isPresent()) {
-                throw unavailable(problem.get(), advice.get());
+                throw unavailable(problem.get(), advice.get() + (problem.get().matches(".*(loopback|relay).*")
+                        ? ". To keep the sandbox and leave the network open, use " + NetworkNeed.OPTION
+                        : ""));
             }
-            tried = true;
+            tried.add(network);
         }
+        return sandbox;
     }
 
-    private List<String> wrap(List<String> command, SandboxPlan plan, StepView view, Overlays way, StepFolder folder)
-            throws IOException {
-        if (Files.isExecutable(SEATBELT)) {
-            var profile = SeatbeltProfile.of(plan, folder, view.concealed(), SandboxMounts.pinned(view, folder));
-            return Stream.concat(Stream.of(SEATBELT.toString(), "-p", profile), command.stream()).toList();
-        }
-        var mounts = new SandboxMounts(plan, view, config.volumes(), folder);
-        mounts.removeLinks();
-        return new Bubblewrap(config.volumes(), program("bwrap"), program("bash"), program("env"), false).run(
-                way.launcher(mounts.overlays(), folder.root(), this::program), mounts.options(way), command,
-                view.work());
+    private static Isolation seatbelt(SandboxPlan plan, StepView view, StepFolder folder, Network network) {
+        var profile = SeatbeltProfile.of(plan, folder, view.concealed(), SandboxMounts.pinned(view, folder), network);
+        return new Isolation() {
+            @Override
+            public List<String> wrap(List<String> command, Path work, Path root) {
+                return Stream.concat(Stream.of(SEATBELT.toString(), "-p", profile), command.stream()).toList();
+            }
+
+            @Override
+            public Map<String, String> variables(Map<String, String> ofCommand) {
+                return network == Network.CLOSED ? SeatbeltProfile.withIpv4ForJava(ofCommand) : ofCommand;
+            }
+        };
+    }
+
+    /** @param loopback null: the command shares the machine's network */
+    private Isolation bubblewrap(SandboxPlan plan, StepView view, Overlays way, StepFolder folder, Network network,
+            @Nullable OwnLoopback loopback) {
+        return new Isolation() {
+            @Override
+            public List<String> wrap(List<String> command, Path work, Path root) throws IOException {
+                var mounts = new SandboxMounts(plan, view, config.volumes(), folder,
+                        network == Network.OPEN ? DatabaseSockets.find() : List.of());
+                mounts.removeLinks();
+                var bash = program("bash");
+                var env = program("env");
+                return new Bubblewrap(config.volumes(), program("bwrap"), bash, env, false).run(
+                        way.launcher(mounts.overlays(), folder.root(), Sandbox.this::program),
+                        mounts.options(way, loopback == null ? List.of() : loopback.options()),
+                        loopback == null ? command : loopback.wrap(command, bash, env), view.work());
+            }
+
+            @Override
+            public int ownProcesses() {
+                return loopback == null ? 1 : Relay.OWN_PROCESSES;
+            }
+
+            @Override
+            public boolean hasOwnLoopback() {
+                return loopback != null;
+            }
+        };
     }
 
     private Path program(String name) throws IOException {
@@ -172,12 +224,5 @@ public final class Sandbox {
     private static IOException unavailable(String problem, String advice) {
         return new IOException("no sandbox can be made (" + problem + "); " + advice
                 + ". To let the task reach all your files instead, use --no-sandbox or spec.sandbox: false");
-    }
-
-    /** For a task that has not chosen whether its shell gets a sandbox, and gets none by default. */
-    public static String unsandboxedWarning(boolean local) {
-        return "the model's shell can "
-                + (local ? "read and change all your files" : "read the agent's token and the files of other tasks")
-                + "; choose with spec.sandbox, --sandbox or --no-sandbox";
     }
 }

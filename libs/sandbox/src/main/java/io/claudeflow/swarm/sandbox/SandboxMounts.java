@@ -18,7 +18,9 @@ final class SandboxMounts {
     private final StepFolder folder;
     private final List<StepMount> mounts = new ArrayList<>();
 
-    SandboxMounts(SandboxPlan plan, StepView view, Volumes volumes, StepFolder folder) throws IOException {
+    /** @param sockets the socket files of the machine that the command may connect to */
+    SandboxMounts(SandboxPlan plan, StepView view, Volumes volumes, StepFolder folder, List<Path> sockets)
+            throws IOException {
         this.plan = plan;
         this.folder = folder;
         var all = new ArrayList<>(List.of(new StepMount(Access.WRITE, folder.sandboxTemporary(), Path.of("/tmp"))));
@@ -31,6 +33,7 @@ final class SandboxMounts {
         Stream.concat(plan.writable().stream(), pinned(view, folder).stream())
                 .forEach(path -> all.add(new StepMount(Access.WRITE, path, path)));
         volumes.paths().forEach(path -> all.add(new StepMount(Access.WRITE, volumes.real(path.toString()), path)));
+        sockets.forEach(socket -> all.add(new StepMount(Access.READ, socket, socket)));
         var shown = List.copyOf(all);
         for (var file : view.concealed()) {
             for (var mount : shown) {
@@ -105,8 +108,12 @@ final class SandboxMounts {
         }
     }
 
-    /** The command gets no capabilities, sees only its own processes, and keeps the network. */
-    List<String> options(Overlays way) throws IOException {
+    /**
+     * The command gets no capabilities, and sees only its own processes.
+     *
+     * @param network the options that close the network
+     */
+    List<String> options(Overlays way, List<String> network) throws IOException {
         var options = new ArrayList<>(
                 List.of("--unshare-pid", "--unshare-ipc", "--cap-drop", "ALL", "--proc", "/proc", "--dev", "/dev"));
         plan.system().forEach(path -> options.addAll(List.of("--ro-bind", path.toString(), path.toString())));
@@ -124,6 +131,7 @@ final class SandboxMounts {
         if (!folder.shortRoot().equals(folder.root())) {
             options.addAll(List.of("--symlink", folder.root().toString(), folder.shortRoot().toString()));
         }
+        options.addAll(network);
         options.addAll(List.of("--remount-ro", "/"));
         return options;
     }

@@ -37,6 +37,7 @@ class BorrowedSandboxTest {
     Path machine;
     private StepFolder folder;
     private BorrowedFiles files;
+    private StepSandbox stepSandbox;
     private Isolation isolation;
 
     private String run(List<String> command) throws IOException {
@@ -78,7 +79,8 @@ class BorrowedSandboxTest {
         var view = new StepView(root, list, layout, sandbox.mode(list, layout, folder));
         files = new BorrowedFiles(root, view, list.projects(), true, folder.beforeSources());
         files.add(items, _ -> false);
-        isolation = sandbox.of(folder, new HashMap<>(Map.of("PATH", PATH)), view);
+        stepSandbox = sandbox.of(folder, new HashMap<>(Map.of("PATH", PATH)), view, 1_025);
+        isolation = stepSandbox.with(Network.CLOSED);
         return view.mode();
     }
 
@@ -88,6 +90,9 @@ class BorrowedSandboxTest {
 
     @AfterEach
     void removeTheStep() throws IOException {
+        if (stepSandbox != null) {
+            stepSandbox.close();
+        }
         if (folder != null) {
             folder.remove();
             assertEquals("", outside("ls data"));

@@ -29,6 +29,12 @@ class SandboxTest {
     }
 
     @Test
+    void theMachinesNameLeadsToTheLoopback() {
+        assertEquals(List.of("127.0.0.1 shop.test", "127.0.0.1 localhost", "127.0.0.1 laptop"),
+                OwnLoopback.hosts(List.of("127.0.0.1 shop.test", "172.17.0.2 laptop"), "laptop"));
+    }
+
+    @Test
     void inAContainerTheAdviceNamesItsOptions(@TempDir Path root) throws IOException {
         assertFalse(Sandbox.advice(root).contains("container"));
         Files.createFile(root.resolve(".dockerenv"));

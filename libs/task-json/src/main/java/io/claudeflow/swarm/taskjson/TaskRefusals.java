@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
-import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
@@ -38,13 +37,13 @@ final class TaskRefusals {
             new Rule(spec -> foreign(spec) && (spec.workspace().hasFiles() || spec.sandboxed("")),
                     "inputs, sandbox: need an image with the agent in it; " + INJECT),
             new Rule(spec -> foreign(spec) && !spec.agentFields().isEmpty(),
-                    "setup, borrow, protect, each, reuse: need an image with the agent in it; " + INJECT),
+                    "setup, borrow, protect, each, reuse, network: need an image with the agent in it; " + INJECT),
             new Rule(spec -> spec.strategy() == Strategy.CONSENSUS && !spec.workflow().none(),
                     "strategy: consensus does not go with subtasks"),
             new Rule(spec -> spec.strategy() == Strategy.CONSENSUS && !spec.artifacts().isEmpty(),
                     "artifacts: do not go with strategy consensus, where agents vote only on results"),
             // The agent copies those folders from outside the sandbox.
-            new Rule(spec -> !spec.resume().paths().isEmpty() && spec.sandboxed(StepKey.CHECK),
+            new Rule(spec -> !spec.resume().paths().isEmpty() && spec.hasSandboxedStep(),
                     "checkpoint.path: does not go with the sandbox; remove it, or set sandbox: false"),
             new Rule(spec -> spec.workspace().continues() != null && (!spec.prompts("") || spec.script().isEmpty()),
                     "continues: needs executor llm, and the next message in task"),

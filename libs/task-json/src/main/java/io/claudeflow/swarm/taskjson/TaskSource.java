@@ -50,7 +50,7 @@ public enum TaskSource {
         NONE,
         /** The strategy and the Jobs of the SwarmCluster. */
         SWARM,
-        /** The priority, tools, approvals, budget, sandbox and borrowed dependencies of the task that submits it. */
+        /** The priority, tools, approvals, budget, sandbox, network and borrowed dependencies of the task that submits it. */
         PARENT,
         /** Everything in {@link #PARENT}, and also the inputs of the task that submits it. */
         PARENT_AND_INPUTS

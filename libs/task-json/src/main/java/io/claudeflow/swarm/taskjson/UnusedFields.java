@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.taskjson;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
@@ -11,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The warnings about fields that were set, and have no effect in the way that their task runs, and about a sandbox that was not set. */
+/** The warnings about fields that were set, and have no effect in the way that their task runs. */
 final class UnusedFields {
     private UnusedFields() {}
 
@@ -104,9 +105,9 @@ final class UnusedFields {
         if (!spec.workspace().hasFiles() && !TaskReader.agentFields(spec).path("protect").isEmpty()) {
             warnings.add("protect has no effect without inputs");
         }
-        if (spec.workspace().sandbox() == null && scriptGetsFilesOfModel(spec)) {
-            warnings.add(
-                    "a script gets files that a model may have changed, and runs outside the sandbox; set sandbox: true, or accept this with sandbox: false");
+        if (TaskReader.agentFields(spec).path("network") instanceof BooleanNode network && !network.booleanValue()
+                && !spec.hasSandboxedStep()) {
+            warnings.add("network: false has no effect, because no step runs in the sandbox; set sandbox: true");
         }
         return warnings;
     }
@@ -114,16 +115,5 @@ final class UnusedFields {
     private static boolean mayVote(TaskSpec spec) {
         return spec.strategy() == Strategy.CONSENSUS || spec.strategy() == Strategy.ADAPTIVE && spec.workflow().none()
                 && !spec.place().job() && spec.artifacts().isEmpty() && !spec.workspace().hasFiles();
-    }
-
-    private static boolean scriptGetsFilesOfModel(TaskSpec spec) {
-        var workflow = spec.workflow();
-        return (spec.workspace().hasFiles() || !spec.artifacts().isEmpty())
-                && Stream
-                        .concat(workflow.subtasks().stream().map(subtask -> StepKey.SUB + subtask.name()),
-                                spec.script().isEmpty() ? Stream.empty() : Stream.of(""))
-                        .filter(path -> !spec.prompts(path))
-                        .flatMap(path -> workflow.ancestors(path).stream())
-                        .anyMatch(earlier -> spec.prompts(StepKey.SUB + earlier));
     }
 }

@@ -212,11 +212,13 @@ class TaskPlannerTest {
     }
 
     @Test
-    void aScriptAfterAModelsEditsHasAWarningUntilTheSandboxIsChosen() {
+    void aScriptAfterAModelsEditsIsSandboxedUnlessTheTaskSaysOtherwise() {
         var task = Json.MAPPER.createObjectNode().put("task", "sh test.sh");
         task.putArray("inputs").addObject().put("upload", "sha256:" + "0".repeat(64));
         task.putArray("subtasks").addObject().put("name", "edit").put("executor", "llm").put("task", "Edit test.sh.");
-        assertTrue(TaskPlanner.plan(task, PLAIN_SWARM).orThrow().warnings().toString().contains("sandbox: true"));
-        assertEquals(List.of(), TaskPlanner.plan(task.put("sandbox", true), PLAIN_SWARM).orThrow().warnings());
+        task.withArray("subtasks").addObject().put("name", "beside").put("task", "ls");
+        var spec = TaskPlanner.plan(task, PLAIN_SWARM).orThrow();
+        assertEquals(List.of(true, false), List.of(spec.sandboxed(""), spec.sandboxed("sub/beside")));
+        assertEquals(false, TaskPlanner.plan(task.put("sandbox", false), PLAIN_SWARM).orThrow().sandboxed(""));
     }
 }

@@ -26,6 +26,7 @@ budget: {tokens: 5000000000, turns: 7, cost: 2.5}
 artifacts: [counts]
 inputs: [{path: texts, upload: "sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"}]
 sandbox: false
+network: true
 onExit: ./clean-up
 setup: npm ci
 borrow: cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc

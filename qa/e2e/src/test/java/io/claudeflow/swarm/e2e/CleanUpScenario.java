@@ -44,7 +44,7 @@ final class CleanUpScenario {
                         k create secret generic llm-key --from-literal=apiKey=%s
                         k apply -f - <<<"---
                         {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: small},
-                         spec: {topology: mesh, replicas: 1, sandbox: true, hiveMind: {replicas: 1, databaseSize: 32Mi}, artifacts: {size: 32Mi},
+                         spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 1, databaseSize: 32Mi}, artifacts: {size: 32Mi},
                           memory: {replication: 1, size: 64Mi}, neural: {enabled: false}, agentTemplate: {llm: %s}}}"
                         mkdir in shop; cp '%s'/examples/shop/*.py shop
                         for n in $(seq 30); do echo "Invoice $n" >in/$n.txt; done

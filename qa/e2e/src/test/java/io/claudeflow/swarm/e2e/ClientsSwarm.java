@@ -34,7 +34,7 @@ final class ClientsSwarm implements AutoCloseable {
                         k create secret generic llm-key --from-literal=apiKey=%s
                         k apply -f - <<<"---
                         {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: clients},
-                         spec: {topology: mesh, replicas: 3, sandbox: true, memory: {replication: 1, persistence: true}, neural: {enabled: false}, agentTemplate: {llm: %s}}}"
+                         spec: {topology: mesh, replicas: 3, memory: {replication: 1, persistence: true}, neural: {enabled: false}, agentTemplate: {llm: %s}}}"
                         python3 -m venv --without-scm-ignore-files .
                         pip install -q --no-compile "$repository/clients/python" pydantic pandas
                         pip install -q --no-compile --target libraries "$repository/clients/python"

@@ -67,7 +67,7 @@ final class FilesSwarm implements AutoCloseable {
                         k create secret generic llm-key --from-literal=apiKey=%s
                         k apply -f - <<<"---
                         {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: files},
-                         spec: {topology: mesh, replicas: 3, sandbox: true, memory: {replication: 1, persistence: true}, neural: {enabled: false},
+                         spec: {topology: mesh, replicas: 3, memory: {replication: 1, persistence: true}, neural: {enabled: false},
                                 agentTemplate: {llm: {endpoint: 'http://127.0.0.1:1', prices: {scripted: {input: 1, output: 1}}, fallbacks: [%s]}}}}"
                         k wait --for=condition=Ready swarmcluster/files --timeout=5m
                         """

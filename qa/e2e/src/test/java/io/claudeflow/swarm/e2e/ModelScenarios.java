@@ -28,7 +28,7 @@ abstract class ModelScenarios {
     private static final String ANSWER = "SAY {\"amount\": 12}";
     private static final String APPLY = """
             swarm apply -f - <<<"{apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: c},
-              spec: {topology: mesh, replicas: 2, sandbox: true, hiveMind: {replicas: 1}, memory: {replication: 1}, neural: {enabled: false}}}"
+              spec: {topology: mesh, replicas: 2, hiveMind: {replicas: 1}, memory: {replication: 1}, neural: {enabled: false}}}"
             """;
     final FilesSwarm files;
     /** It works in the suite's namespace. {@code $CHEAP} and {@code $STRONG} are the options for those models. */

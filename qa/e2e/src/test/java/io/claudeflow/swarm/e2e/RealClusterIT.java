@@ -191,6 +191,27 @@ class RealClusterIT {
         assertTrue(RealCluster.swarm("events", "--type", "task.completed").ok().out().contains("remembers"));
     }
 
+    /** The job connects its model to the README's cluster. The script shows that the same command does find a token outside the sandbox. */
+    @Test
+    @Order(10)
+    void aModelsShellReadsNoToken() throws IOException {
+        var probe = "cat /var/run/secrets/*/token /var/run/secrets/*/*/token /proc/*/root/var/run/secrets/swarm/token 2>/dev/null | grep -c eyJ; true";
+        try (var provider = new ScriptedProvider(RealCluster.host())) {
+            provider.model = turn -> turn.outputs().isEmpty()
+                    ? ScriptedProvider.shell(probe)
+                    : "SAY tokens: " + turn.outputs().getLast();
+
+            var script = RealCluster.bashWithSwarm("swarm task submit --wait - <<<'" + probe + "'").ok();
+            var model = RealCluster.bashWithSwarm("""
+                    cd "$(mktemp -d)"; echo wrong > f
+                    KEY=%s swarm fix false --candidates 1 --repairs 0 --model scripted --endpoint %s --key-env KEY 2>&1
+                    """.formatted(ScriptedProvider.KEY, provider.endpoint()));
+
+            assertEquals("1", script.out().strip());
+            assertEquals(List.of("0"), provider.served.getLast().outputs(), model::toString);
+        }
+    }
+
     @Test
     @Order(6)
     void theConsoleReachesTheServices() {
@@ -306,7 +327,7 @@ class RealClusterIT {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void everythingGoesThatWasInstalled() {
         var list = "kubectl get swarmtasks -o custom-columns=:metadata.name,:metadata.deletionTimestamp";
         var tasks = bash(list).ok().out();
@@ -323,7 +344,7 @@ class RealClusterIT {
 
     /** As when a node is drained. */
     @Test
-    @Order(11)
+    @Order(12)
     void anotherOfThreeOperatorsTakesOverWithinSeconds() {
         bash("./deploy/deploy-hivemind-operator.sh --ha").ok();
         assertEquals("3",
@@ -345,7 +366,7 @@ class RealClusterIT {
 
     /** It has no right anywhere else. */
     @Test
-    @Order(12)
+    @Order(13)
     void anOperatorOfOneNamespaceLeavesSwarmsThatGoOnWithoutIt() {
         bash("./deploy/deploy-hivemind-operator.sh --namespace team").ok();
         var checked = bash("./deploy/deploy-hivemind-operator.sh --namespace team --dry-run").ok();

@@ -109,7 +109,8 @@ abstract class TurnScenarios {
                 EOF
                 """.formatted(files.provider.endpoint(), ScriptedProvider.KEY));
 
-        terminal.ok("swarm fix 'python3 flaky.py'").says("Not proven: the check is flaky").doesNotSay("Proven:");
+        terminal.ok("swarm fix 'python3 flaky.py' --network")
+                .says("Not proven: the check is flaky").doesNotSay("Proven:");
     }
 
     @Tag("thorough")

@@ -175,6 +175,13 @@ class UserFilesIT {
         }
     }
 
+    @Nested
+    class Network extends NetworkScenarios {
+        Network() {
+            super(files);
+        }
+    }
+
     @Test
     void aShellItsCheckAndItsTasksSeeNeitherTheUsersFilesNorTheSwarms() {
         var marker = files.folder().resolve("marker");
@@ -196,9 +203,8 @@ class UserFilesIT {
                 .says("not followed out of a sandbox");
         terminal.run("swarm task submit --wait --input f --prompt Child --check '" + blind + "'").says("is complete");
 
-        // A task without inputs has no sandbox, and says so.
-        terminal.run("swarm task submit --wait --tool shell --prompt Child > answer")
-                .says("can read and change all your files");
+        terminal.ok("swarm task submit --wait --tool shell --prompt Go. --tool tasks").says("shell is blind");
+        terminal.ok("swarm task submit --wait --no-sandbox --tool shell --prompt Child > answer");
         assertEquals(1, terminal.file("answer").lines().filter(line -> line.contains("intact")).count(),
                 "a shell without a sandbox reads the user's file");
         terminal.run("swarm task submit --wait -- true").says("where the swarm was started");
@@ -225,13 +231,15 @@ class UserFilesIT {
     }
 
     @Tag("thorough")
-    @Test
-    void checksWithAFixedPortPassBesideACandidatesServer() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"no-network", "network"})
+    void checksWithAFixedPortPassBesideACandidatesServer(String network) throws IOException {
         var bind = server();
         files.candidates("echo 1 > f; sleep 1", "echo 22 > f; sleep 1", "echo 1 > f; " + bind.formatted(3));
         Files.writeString(files.folder().resolve("serve"), bind.formatted(1));
-        terminal.run("fix ports --candidates 3 --no-baseline --check 'bash serve'").says("is complete");
-        terminal.ok("swarm decision explain ports").doesNotSay("check failed");
+        terminal.run("fix %1$s --%1$s --candidates 3 --no-baseline --check 'bash serve'".formatted(network))
+                .says("is complete");
+        terminal.ok("swarm decision explain " + network).doesNotSay("check failed");
     }
 
     @Test
@@ -264,7 +272,7 @@ class UserFilesIT {
     void aCheckThatKeepsThePortForEverGivesWay() throws IOException {
         files.candidates("echo 9999 > f", "sleep 5; echo 0 > f", "sleep 5; echo 0 > f");
         Files.writeString(files.folder().resolve("serve"), server().replace("%d", "$(cat f)"));
-        terminal.run("fix endless --candidates 3 --no-baseline --check 'bash serve' --wait-timeout 10s")
+        terminal.run("fix endless --network --candidates 3 --no-baseline --check 'bash serve' --wait-timeout 10s")
                 .says("has not ended");
         Awaitility.await()
                 .atMost(Duration.ofMinutes(4))

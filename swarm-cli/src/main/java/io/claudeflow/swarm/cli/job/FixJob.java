@@ -41,6 +41,8 @@ public final class FixJob {
     public boolean requireProof;
     @Option(names = "--setup", paramLabel = "SCRIPT", description = "Installs dependencies. By default a local swarm borrows yours.")
     public @Nullable String setup;
+    @Option(names = "--network", negatable = true, description = TaskRequest.NETWORK_HELP)
+    public @Nullable Boolean network;
     @Option(names = "--protect", paramLabel = "GLOB", description = "Reject a patch that changes such a file; may be repeated.")
     public List<String> protect = List.of();
     @Option(names = "--repo", paramLabel = "URL", description = "Work on the default branch of this http(s) repository instead.")
@@ -115,6 +117,7 @@ public final class FixJob {
                 : Map.of();
         request.setup = setup;
         request.sandbox = sandbox;
+        request.network = network;
         request.timeout = timeout;
         request.execution = execution;
         request.inputs.paths = repository == null ? List.of(Path.of(".")) : List.of();

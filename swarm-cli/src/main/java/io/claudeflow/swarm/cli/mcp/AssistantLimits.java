@@ -21,8 +21,9 @@ import java.util.stream.Stream;
  * What an assistant may read and write: the files below one folder, and what the owner has named for borrowing. No tool has an argument that names a Secret.
  *
  * @param context its working directory is that folder
+ * @param network whether the owner has given the tasks the network
  */
-record AssistantLimits(CommandContext context, PrivateOptions borrowed) {
+record AssistantLimits(CommandContext context, PrivateOptions borrowed, boolean network) {
     static final String NAME_PREFIX = "mcp-";
     /** Cursor sets it to the open folders, separated by commas. */
     private static final String WORKSPACE = "WORKSPACE_FOLDER_PATHS";
@@ -54,6 +55,7 @@ record AssistantLimits(CommandContext context, PrivateOptions borrowed) {
         request.namePrefix = NAME_PREFIX + request.namePrefix;
         request.alwaysBudgeted = true;
         request.sandbox = true;
+        request.network = network ? Boolean.TRUE : null;
         request.model.stdin = false;
         request.inputs.confined = true;
         if (!request.inputs.paths.isEmpty()) {

@@ -10,12 +10,13 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code swarm mcp}. */
 @Command(name = "mcp", description = {
     "Let a coding assistant hand work to the swarm, as an MCP server on standard input and output.",
-    "Its tasks are sandboxed, name no Secrets, and have a budget. It reads and writes files only below the current folder. --model sets the default of the tools fix and extract."})
+    "Its tasks are sandboxed without the network, name no Secrets, and have a budget. It reads and writes files only below the current folder. --model sets the default of the tools fix and extract."})
 public final class McpCommand implements Callable<Integer> {
     private final CapturedCommand.Runner commands;
     private final CommandContext context;
@@ -28,6 +29,9 @@ public final class McpCommand implements Callable<Integer> {
 
     @Mixin
     private ModelOptions model = new ModelOptions();
+
+    @Option(names = "--network", description = "Give the tasks' sandboxes the network. An assistant cannot choose that itself.")
+    private boolean network;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -43,11 +47,11 @@ public final class McpCommand implements Callable<Integer> {
                 .getParseResult()
                 .matchedOptions()
                 .stream()
-                .filter(option -> !option.longestName().matches("--borrow-path|--env|--model|--endpoint|--key-env"))
+                .filter(option -> !option.longestName().matches("--borrow-path|--env|--network|--model|--endpoint|--key-env"))
                 .map(option -> option.longestName() + "=" + option.originalStringValues().getLast())
                 .toList();
         var project = AssistantLimits.inProject(context);
-        var limits = new AssistantLimits(project, named);
+        var limits = new AssistantLimits(project, named, network);
         var swarm = new CapturedCommand(commands, project, options);
         new McpServers(new SwarmTools(swarm, where, limits, new JobTools(swarm, where.selection(), model, limits)))
                 .serve(System.in, context.terminal().out());

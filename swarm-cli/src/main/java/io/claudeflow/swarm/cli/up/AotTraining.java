@@ -49,7 +49,7 @@ final class AotTraining {
             kind: SwarmCluster
             metadata: {name: training}
             spec: {topology: hierarchical, replicas: 2, hiveMind: {replicas: 3}, memory: {replication: 3, persistence: true}, neural: {}, autoscaling: {minAgents: 2},
-              sandbox: true, agentTemplate: {llm: {endpoint: "ENDPOINT", model: training}}}
+              agentTemplate: {llm: {endpoint: "ENDPOINT", model: training}}}
             """;
     /** The similar invoice has other values than the model gives, so that the correction of the first leads to proposals. */
     private static final String INVOICE = """

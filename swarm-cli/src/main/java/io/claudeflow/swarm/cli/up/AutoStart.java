@@ -43,7 +43,6 @@ public record AutoStart(CommandContext context, DataDirectory data) {
             spec:
               topology: mesh
               replicas: 3
-              sandbox: true
               hiveMind: {replicas: 1}
               memory: {replication: 1, persistence: true}
               neural: {enabled: false}

@@ -8,7 +8,6 @@ import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.sandbox.Sandbox;
 import java.io.IOException;
 import java.util.List;
 
@@ -25,10 +24,6 @@ record StepTools(LlmExecutor.Parts parts, StepRequest request, LlmStep step, Con
         for (var tool : tools) {
             if (tool.name().equals(BuiltInTools.SHELL)) {
                 folder.prepareShell();
-                if (parts.shellConfig().offersSandbox() && !tool.approve() && !request.inputs().sandboxed()
-                        && files.workspace().sandbox() == null) {
-                    listener.output().warn(Sandbox.unsandboxedWarning(parts.shellConfig().local()));
-                }
             }
         }
         if (request.fields().setup() != null && !work.getToolsList().contains(BuiltInTools.SHELL)) {

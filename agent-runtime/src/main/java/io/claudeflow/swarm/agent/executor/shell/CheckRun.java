@@ -9,6 +9,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.check.Suspects;
 import io.claudeflow.swarm.workspace.check.TestChanges;
 import io.claudeflow.swarm.workspace.check.TestReport;
+import io.claudeflow.swarm.workspace.environment.NetworkNeed;
 import io.claudeflow.swarm.workspace.environment.SetupAdvice;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
@@ -87,13 +88,14 @@ final class CheckRun {
         if (!exit.succeeded() && (ofPatch || files.step().startsWith(StepKey.PROOF))) {
             reportTests(exit, ofPatch);
         }
+        boolean lacksNetwork = (baseline || ofPatch) && warnOfNetwork(exit);
+        if (lacksNetwork) {
+            output.found(TestFinding.CHECK_LACKS_NETWORK);
+        }
         if (baseline || files.step().startsWith(StepKey.PROOF)) {
-            boolean lacking = baseline && !exit.succeeded() && (warnOfHidden(exit) || warnOfMissing(exit));
-            output.found(exit.succeeded()
-                    ? TestFinding.CHECK_PASSED
-                    : exit.stop() != null || exit.code() == KILLED || turns.metTakenPort(exit)
-                            ? TestFinding.CHECK_DISTURBED
-                            : lacking ? TestFinding.CHECK_LACKS_DEPENDENCY : TestFinding.CHECK_FAILED);
+            if (!lacksNetwork) {
+                output.found(finding(exit, turns));
+            }
             return new StepOutcome(StepOutcome.End.SUCCEEDED, exit.stop() == null ? exit.code() : TIMED_OUT,
                     baseline
                             ? reportBaseline(exit, duration)
@@ -125,6 +127,34 @@ final class CheckRun {
                         outcome.message(), null, outcome.flaw())
                 : new StepOutcome(outcome.end(), outcome.exitCode(), "It " + verdict(exit) + ".\n" + transcript(exit),
                         false, duration, outcome.message());
+    }
+
+    /** What a baseline or a proof has shown. */
+    private TestFinding finding(StepCommands.Exit exit, CheckTurns turns) throws IOException {
+        if (exit.succeeded()) {
+            return TestFinding.CHECK_PASSED;
+        }
+        boolean lacking = files.isBaseline() && (warnOfHidden(exit) || warnOfMissing(exit) || warnOfRefusal(exit));
+        return exit.stop() != null || exit.code() == KILLED || turns.metTakenPort(exit)
+                ? TestFinding.CHECK_DISTURBED
+                : lacking ? TestFinding.CHECK_LACKS_DEPENDENCY : TestFinding.CHECK_FAILED;
+    }
+
+    /** A task with {@code network: false} has chosen to go on without the network. */
+    private boolean warnOfNetwork(StepCommands.Exit exit) {
+        var line = launch.networkNeed(exit).filter(_ -> request.fields().network() == null);
+        line.ifPresent(cause -> output.warn("the check seems to need the network, which the sandbox closes: " + cause));
+        return line.isPresent();
+    }
+
+    private boolean warnOfRefusal(StepCommands.Exit exit) {
+        boolean refused = launch.isolation().hasOwnLoopback() && request.fields().network() == null
+                && NetworkNeed.metRefusal(exit.output().excerpt());
+        if (refused) {
+            output.warn("a connection was refused; if the tests need a server that runs on your machine, use "
+                    + NetworkNeed.OPTION);
+        }
+        return refused;
     }
 
     private StepCommands.Exit run(CheckTurns turns, List<String> program) throws IOException, InterruptedException {

@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a check whose tests may bind a fixed port. The checks of the same inputs on one machine take turns, and one that still meets another
+ * Runs a check whose tests may bind a fixed port. A check with a loopback of its own just runs. Where checks share one, as in a pod, on macOS and with
+ * the network, those of the same inputs on one machine take turns, and one that still meets another
  * step's server runs again alone. A check that never ends must not keep the others from running.
  */
 final class CheckTurns {
@@ -37,6 +38,9 @@ final class CheckTurns {
 
     /** @param limit null: only the attempt's timeout applies */
     StepCommands.Exit run(List<String> program, @Nullable Duration limit) throws IOException, InterruptedException {
+        if (launch.isolation().hasOwnLoopback()) {
+            return commands.run(launch, "script", program, limit);
+        }
         try (ports; waiting) {
             takeTurn();
             var exit = turn(program, limit);
@@ -68,7 +72,7 @@ final class CheckTurns {
     }
 
     private void takeTurn() throws IOException {
-        var _ = acquire(ports, MachineLock.Mode.TURN, MAX_WAIT_FOR_TURN)
+        var _ = launch.isolation().hasOwnLoopback() || acquire(ports, MachineLock.Mode.TURN, MAX_WAIT_FOR_TURN)
                 || acquire(ports, MachineLock.Mode.PRESENT, Duration.ZERO);
     }
 
@@ -98,7 +102,8 @@ final class CheckTurns {
     }
 
     boolean metTakenPort(StepCommands.Exit exit) {
-        return exit.code() != 0 && exit.stop() == null && commands.stopped() == null && exit.output().portInUse();
+        return !launch.isolation().hasOwnLoopback() && exit.code() != 0 && exit.stop() == null
+                && commands.stopped() == null && exit.output().portInUse();
     }
 
     private boolean acquire(MachineLock lock, MachineLock.Mode mode, @Nullable Duration limit) throws IOException {

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.sandbox.StepFolder;
 import io.claudeflow.swarm.workspace.environment.FileTrees;
 import io.claudeflow.swarm.workspace.environment.MachineLock;
+import io.claudeflow.swarm.workspace.environment.NetworkNeed;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.Closeable;
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class ModelShell implements Closeable {
             + " Each command begins in the working directory, and its cd and variables do not last. Files there stay. Background processes, git's stashes and commits,"
             + " packages that you install and temporary files (use $TMPDIR) may be lost later, which you are then told.";
 
+    private static final String NO_NETWORK = "\n[The user has not given this shell the network. Use what is installed. If the task cannot be done so, say that in your answer.]";
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
     /** The line after a command. It has no letters or digits that could be a masked secret, apart from the exit code. */
     private final String endMark = ThreadLocalRandom.current()
@@ -83,7 +85,7 @@ public final class ModelShell implements Closeable {
     /** Call it once before the first command. Fails if the set-up does, or if this machine cannot make a sandbox that is needed. */
     public void prepare(WorkingCopy copy) throws IOException {
         try {
-            launch = environment.prepare(copy, false);
+            launch = environment.prepare(copy, false, true);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
@@ -129,14 +131,24 @@ public final class ModelShell implements Closeable {
     private Result shown(InlineResult whole, String failure, int maxChars) {
         var text = new ShownOutput(folder, environment.work(), request.mask()).ofCommand(whole, ++commandCount,
                 maxChars);
-        return new Result(failure.isEmpty() ? text : (text + "\n" + failure).strip(), !failure.isEmpty());
+        if (failure.isEmpty()) {
+            return new Result(text, false);
+        }
+        boolean lacksNetwork = Objects.requireNonNull(launch).offline() && NetworkNeed.shownBy(text).isPresent();
+        if (lacksNetwork) {
+            commands.listener()
+                    .output()
+                    .warn("a command of the model has tried to use the network, which is closed; if the task needs it, use "
+                            + NetworkNeed.OPTION);
+        }
+        return new Result((text + "\n" + failure).strip() + (lacksNetwork ? NO_NETWORK : ""), true);
     }
 
     private Session session() throws IOException {
         if (session == null || session.exit().isDone()) {
             endProcesses();
             var prepared = Objects.requireNonNull(launch);
-            var _ = presence.acquire(MachineLock.Mode.PRESENT, () -> false);
+            var _ = !prepared.isolation().hasOwnLoopback() && presence.acquire(MachineLock.Mode.PRESENT, () -> false);
             var loop = "exec 2>&1; while IFS= read -rd '' swarm_command; do (eval \"$swarm_command\") </dev/null; printf '\\n%s%s\\n' '"
                     + endMark + "' $?; done";
             var started = commands.start(prepared, List.of(prepared.bash(), "-c", loop, "bash"), true);
@@ -228,7 +240,9 @@ public final class ModelShell implements Closeable {
 
     @Override
     public void close() throws IOException {
-        endProcesses();
+        try (environment) {
+            endProcesses();
+        }
         config.removeFolder(request, folder);
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
+import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.executor.Reuse;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
@@ -9,10 +10,12 @@ import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.kit.time.AwakeClock;
+import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.sandbox.StepFolder;
 import io.claudeflow.swarm.workspace.environment.MachineLock;
+import io.claudeflow.swarm.workspace.environment.NetworkNeed;
 import io.claudeflow.swarm.workspace.files.Folder;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.IOException;
@@ -50,6 +53,24 @@ final class ShellRun {
         } catch (IOException e) {
             return StepOutcome.notStarted(String.valueOf(e.getMessage()));
         }
+        try (files) {
+            var checkpoint = request.inputs().prepare();
+            return runInNewFolder(bash, checkpoint.orElse(null), false);
+        } catch (IOException e) {
+            return StepOutcome.notStarted("the last checkpoint could not be restored: " + e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return StepOutcome.notStarted("the agent was interrupted");
+        }
+    }
+
+    /**
+     * On changed files, the set-up has no network. If it needs the network, the run begins again with the set-up before the changes. That takes a new folder,
+     * because the first set-up may have run code from a model.
+     */
+    private StepOutcome runInNewFolder(String bash, @Nullable CheckpointData checkpoint, boolean withholds)
+            throws IOException, InterruptedException {
+        var config = shared.config();
         StepFolder folder;
         try {
             folder = config.createFolder(request, script);
@@ -57,29 +78,38 @@ final class ShellRun {
             return StepOutcome.notStarted("no folder could be made for the step below " + config.workspace() + " ("
                     + e + "); check that the agent's workspace is there, writable and not full");
         }
-        try (files) {
-            return run(bash, folder, prepare(folder));
-        } catch (IOException e) {
-            return StepOutcome.notStarted("the last checkpoint could not be restored: " + e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return StepOutcome.notStarted("the agent was interrupted");
+        try {
+            if (checkpoint != null) {
+                Files.write(folder.checkpoint(), checkpoint.bytes());
+            }
+            return run(bash, folder, checkpoint != null, withholds);
+        } catch (SetupFailedException e) {
+            if (!e.lacksNetwork() || files == null) {
+                return setupFailed(e);
+            }
+            var list = files.changedEarlier().stream().filter(NetworkNeed::listsDependencies).findFirst();
+            if (list.isPresent()) {
+                return lacksNetwork(e, list.get(), files);
+            }
         } finally {
             remove(folder);
         }
+        commands.say("the set-up needs the network, so it runs again on the unchanged inputs, and the changes are applied after it");
+        return runInNewFolder(bash, checkpoint, true);
     }
 
-    /** Prepares the attempt; true when it resumes from a checkpoint. */
-    private boolean prepare(StepFolder folder) throws IOException {
-        var checkpoint = request.inputs().prepare();
-        if (checkpoint.isPresent()) {
-            Files.write(folder.checkpoint(), checkpoint.get().bytes());
+    /** The dependencies of the unchanged inputs would not show whether the changed list of dependencies works. */
+    private StepOutcome lacksNetwork(SetupFailedException failure, String list, RunFiles inputs) {
+        if (inputs.isCheck() && request.fields().network() == null) {
+            commands.listener().output().found(TestFinding.CHECK_LACKS_NETWORK);
         }
-        return checkpoint.isPresent();
+        return setupFailed(failure).as(StepOutcome.End.NO_ANSWER, list
+                + " is changed, and the set-up cannot install these dependencies without the network; use "
+                + NetworkNeed.OPTION);
     }
 
-    private StepOutcome run(String bash, StepFolder folder, boolean resumes) throws InterruptedException {
-
+    private StepOutcome run(String bash, StepFolder folder, boolean resumes, boolean withholds)
+            throws SetupFailedException, InterruptedException {
         var program = new ArrayList<>(Shebang.command(script, bash));
         program.add(folder.script().toString());
 
@@ -105,13 +135,13 @@ final class ShellRun {
                     "some lines of the script end with a carriage return, as Windows writes them, and others do not: it stays, and"
                             + " commands take it for a part of their last word");
         }
-        try {
-            var outcome = execute(program, new StepEnvironment(shared, request, folder, commands), work, resumes);
+        try (var environment = new StepEnvironment(shared, request, folder, commands)) {
+            var outcome = execute(program, environment, work, environment.prepare(work, resumes, withholds));
             return outcome.end() == StepOutcome.End.SUCCEEDED && files != null && work != null
                     ? stored(outcome, files, work)
                     : outcome;
         } catch (SetupFailedException e) {
-            return setupFailed(e);
+            throw e;
         } catch (IOException | IllegalArgumentException e) {
             return StepOutcome.notStarted("the script could not be started: " + e.getMessage());
         } catch (SwarmException e) {
@@ -126,17 +156,22 @@ final class ShellRun {
     }
 
     private StepOutcome execute(List<String> program, StepEnvironment environment, @Nullable WorkingCopy work,
-            boolean resumes) throws IOException, InterruptedException {
-        var launch = environment.prepare(work, resumes);
+            StepCommands.Launch launch) throws IOException, InterruptedException {
         var step = files != null && files.workspace().hasFiles() ? files.step() : "";
         if (files != null && work != null && step.startsWith(StepKey.CHECK)) {
             return new CheckRun(request, files, commands, environment, launch).run(program, work,
                     exit -> outcome(exit, launch));
         }
         try (var lock = environment.lock()) {
-            var _ = step.startsWith(StepKey.CANDIDATE) && lock.acquire(MachineLock.Mode.PRESENT, () -> false);
+            var _ = step.startsWith(StepKey.CANDIDATE) && !launch.isolation().hasOwnLoopback()
+                    && lock.acquire(MachineLock.Mode.PRESENT, () -> false);
             var exit = commands.run(launch, "script", program, null);
             environment.warnOfEditsOutside();
+            if (request.fields().network() == null && launch.networkNeed(exit).isPresent()) {
+                commands.listener()
+                        .output()
+                        .warn("the script seems to need the network, which the sandbox closes; use " + NetworkNeed.OPTION);
+            }
             return outcome(exit, launch);
         }
     }

@@ -9,11 +9,13 @@ import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.sandbox.Isolation;
 import io.claudeflow.swarm.sandbox.StepFolder;
+import io.claudeflow.swarm.workspace.environment.NetworkNeed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -50,10 +52,17 @@ final class StepCommands {
         }
     }
 
-    /** @param path the agent's own PATH */
+    /**
+     * @param offline whether the sandbox closes the network
+     * @param path the agent's own PATH
+     */
     record Launch(StepFolder folder, Map<String, String> variables, Isolation isolation, boolean sandboxed,
-            boolean landlock, String bash,
-            String path) {}
+            boolean offline, boolean landlock, String bash, String path) {
+        /** The line of a failed command's output which shows that it needs the network. Empty if it has the network. */
+        Optional<String> networkNeed(Exit exit) {
+            return offline && !exit.succeeded() ? NetworkNeed.shownBy(exit.output().excerpt()) : Optional.empty();
+        }
+    }
 
     StepCommands(StepRequest request, StepListener listener) {
         this.request = request;
@@ -122,8 +131,7 @@ final class StepCommands {
         if (why != null) {
             started.terminate(why.grace());
         }
-        // The first process of a local sandbox is bubblewrap's own.
-        int strays = started.killAll() - (launch.sandboxed() && !launch.landlock() ? 1 : 0);
+        int strays = started.killAll() - launch.isolation().ownProcesses();
         int exit = process.waitFor();
         if (!out.await(LAST_OUTPUT) | !err.await(LAST_OUTPUT)) {
             listener.output()

@@ -3,40 +3,38 @@ package io.claudeflow.swarm.agent.executor.shell;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
-import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.agent.workspace.WithheldChanges;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.sandbox.Executables;
-import io.claudeflow.swarm.sandbox.Isolation;
+import io.claudeflow.swarm.sandbox.Network;
 import io.claudeflow.swarm.sandbox.PodSandbox;
 import io.claudeflow.swarm.sandbox.Sandbox;
 import io.claudeflow.swarm.sandbox.StepFolder;
+import io.claudeflow.swarm.sandbox.StepSandbox;
 import io.claudeflow.swarm.workspace.environment.DownloadCache;
 import io.claudeflow.swarm.workspace.environment.Layout;
 import io.claudeflow.swarm.workspace.environment.MachineLock;
+import io.claudeflow.swarm.workspace.environment.OfflineSettings;
+import io.claudeflow.swarm.workspace.environment.StepMount;
 import io.claudeflow.swarm.workspace.environment.StepView;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
+import java.io.Closeable;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Prepares the folder of one attempt for its commands: cached downloads, borrowed dependencies, a git repository, variables, the sandbox, and
  * the set-up. The set-up comes last, because the agent must not write to paths that sandboxed code has had a chance to replace by links.
  */
-final class StepEnvironment {
-    private static final int SETUP_ERROR_LINES = 5;
-    private static final String RUN_SETUP = "set -e; swarm_save() { export -n PWD OLDPWD SHLVL; export -p >\"$0.exports\"; }; trap swarm_save EXIT; . \"$0\"; swarm_save";
-    /** This runs inside the sandbox, where a variable such as LD_PRELOAD can do no harm. */
-    private static final String LOAD_EXPORTS = "[ ! -e \"$0.exports\" ] || . \"$0.exports\"; exec \"$@\"";
-
+final class StepEnvironment implements Closeable {
     private final Shared shared;
     private final StepRequest request;
     private final StepFolder folder;
@@ -48,6 +46,7 @@ final class StepEnvironment {
     private final Map<String, String> defaults = new HashMap<>();
     private @Nullable StepBorrowing borrowing;
     private StepView view;
+    private @Nullable StepSandbox sandbox;
 
     /** What all steps of an agent share. */
     record Shared(ShellConfig config, ScriptRuntime runtime, Sandbox sandbox) {
@@ -77,8 +76,12 @@ final class StepEnvironment {
         return files != null && files.step().equals(StepKey.EXIT);
     }
 
-    /** @param resumes whether the folder has a file with the last checkpoint's data */
-    StepCommands.Launch prepare(@Nullable WorkingCopy copy, boolean resumes) throws IOException, InterruptedException {
+    /**
+     * @param resumes whether the folder has a file with the last checkpoint's data
+     * @param withholds whether a set-up runs before the changes of earlier steps are applied, and so keeps the network. Otherwise it runs on them without it
+     */
+    StepCommands.Launch prepare(@Nullable WorkingCopy copy, boolean resumes, boolean withholds)
+            throws IOException, InterruptedException {
         if (setup != null || request.fields().borrow() != null) {
             cache().restore();
             borrow(copy);
@@ -101,27 +104,57 @@ final class StepEnvironment {
         var variables = variables(resumes);
         if (request.inputs().sandboxed() && !sandboxed) {
             output.warn(
-                    "its commands ran without a sandbox, and could read the agent's token; set spec.sandbox: true in the SwarmCluster, or accept this with --no-sandbox or spec.sandbox: false in the task");
+                    "its commands ran without a sandbox, because the SwarmCluster has spec.sandbox: false; they had the network, and could read the agent's token");
         }
         if (sandboxed) {
             // Without the agent's token, a step submits tasks only through its agent, and these get a sandbox too.
             variables.keySet().removeAll(Set.of(AgentVariables.SHARED_WORKSPACE, AgentVariables.SCRIPT_TOKEN_FILE));
         }
-        var isolation = sandboxed
-                ? shared.sandbox().of(folder, variables, view)
-                : shared.runtime().isolation();
+        if (sandboxed) {
+            sandbox = shared.sandbox().of(folder, variables, view, URI.create(request.scriptApi().url()).getPort());
+        }
         notes(LongVariables.move(variables, folder.variables()));
-        var launch = new StepCommands.Launch(folder, isolation.variables(variables), isolation, sandboxed,
-                isolation instanceof PodSandbox, shared.bash(),
-                shared.config().path());
-        var ready = setup == null ? launch : setUp(launch, setup);
-        if (copy != null && setup != null) {
-            copy.keepOutOfChanges();
+        var network = Boolean.TRUE.equals(request.fields().network()) ? Network.OPEN : Network.CLOSED;
+        var ready = launch(variables, network);
+        if (setup != null) {
+            boolean changed = files != null && !files.unchanged();
+            var withheld = ready.offline() && changed && withholds && files != null && copy != null
+                    ? new WithheldChanges(files, copy,
+                            Files.createDirectories(StepMount.layers(folder.root()).resolve("withheld")),
+                            folder.beforeSources())
+                    : null;
+            boolean unchanged = !changed || withheld != null;
+            ready = new SetupScript(setup, commands)
+                    .run(ready.offline() && unchanged ? launch(variables, Network.DOWNLOADS) : ready, ready);
+            if (unchanged) {
+                saveDownloads();
+            }
+            if (copy != null) {
+                copy.keepOutOfChanges();
+            }
+            if (withheld != null) {
+                withheld.restore();
+            }
         }
         if (borrowing != null) {
             borrowing.ready();
         }
         return ready;
+    }
+
+    private StepCommands.Launch launch(Map<String, String> variables, Network network) throws IOException {
+        var isolation = sandbox == null ? shared.runtime().isolation() : sandbox.with(network);
+        boolean offline = sandboxed && network == Network.CLOSED;
+        return new StepCommands.Launch(folder,
+                isolation.variables(offline ? OfflineSettings.addedTo(variables) : variables), isolation, sandboxed,
+                offline, isolation instanceof PodSandbox, shared.bash(), shared.config().path());
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (sandbox != null) {
+            sandbox.close();
+        }
     }
 
     private void borrow(@Nullable WorkingCopy copy) throws IOException {
@@ -190,7 +223,7 @@ final class StepEnvironment {
         } else if (kubernetes != null && !sandboxed) {
             throw new IOException(
                     "this step needs a sandbox, but its pod has a token for the Kubernetes API;"
-                            + " hide it with spec.sandbox: true in the SwarmCluster, or let the step have it with spec.sandbox: false in the task");
+                            + " remove spec.sandbox: false from the SwarmCluster, or let the step have it with spec.sandbox: false in the task");
         }
         if (files != null && files.workspace().hasFiles() && request.script().contains(AgentVariables.PATCH)) {
             var patch = folder.root().resolve("changes.patch");
@@ -217,42 +250,16 @@ final class StepEnvironment {
         }
     }
 
-    private StepCommands.Launch setUp(StepCommands.Launch launch, String script)
-            throws IOException, InterruptedException {
-        var file = Files.writeString(folder.root().resolve("setup.sh"), TextDecoder.plain(script)).toString();
-        commands.say("the set-up runs");
-        var exit = commands.run(launch, "set-up", List.of(launch.bash(), "-c", RUN_SETUP, file), null);
-        if (!exit.succeeded()) {
-            var lines = exit.output().tail().replace(file + ": ", "").lines().filter(line -> !line.isBlank()).toList();
-            throw new SetupFailedException("the set-up has failed"
-                    + (exit.stop() == null ? " with exit code " + exit.code() : ", because " + exit.stop().reason())
-                    + lines.stream()
-                            .skip(Math.max(0, lines.size() - SETUP_ERROR_LINES))
-                            .map(line -> "\n" + line)
-                            .collect(Collectors.joining()),
-                    exit.code());
-        }
-        saveDownloads();
-        Isolation exported = (command, work, root) -> launch.isolation()
-                .wrap(Stream.concat(Stream.of(launch.bash(), "-p", "-c", LOAD_EXPORTS, file), command.stream())
-                        .toList(), work, root);
-        return new StepCommands.Launch(folder, launch.variables(), exported, sandboxed, launch.landlock(),
-                launch.bash(), launch.path());
-    }
-
-    /** Without a set-up, it is the baseline that fills the caches of Go and Maven. */
+    /** Without a set-up, it is the baseline that fills the caches of Go and Maven. In a changed copy, code from a model may have written to them. */
     void baselineEnded() {
-        if (setup == null && borrowing != null) {
+        if (setup == null && borrowing != null && (files == null || files.unchanged())) {
             saveDownloads();
         }
     }
 
-    /** In a changed copy, code from a model may have written them. */
     private void saveDownloads() {
         try {
-            if (files == null || files.unchanged()) {
-                cache().save();
-            }
+            cache().save();
         } catch (IOException e) {
             output.warn("its downloads are not cached: " + e.getMessage());
         }
@@ -267,7 +274,7 @@ final class StepEnvironment {
                 folder.root(), DownloadCache.MAX_BYTES);
     }
 
-    /** The lock between the steps that work on the same inputs, and so may use the same ports. */
+    /** The lock between the steps that work on the same inputs and share a loopback, and so may use the same ports. */
     MachineLock lock() {
         return lock("ports");
     }

@@ -18,6 +18,8 @@ import io.claudeflow.swarm.sandbox.Volumes;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,6 +115,20 @@ class PodSandboxIT {
                 { cat <(echo "$TEXT$SWARM_TOKEN_FILE"); grep -c 'SigBlk:.0*$' /proc/self/status; } >result
                 mv result "$SWARM_RESULT_FILE"
                 """));
+    }
+
+    @Test
+    void theServersOfTestsAreReachedButNotTheProxy() throws IOException {
+        Assumptions.assumeTrue(Landlock.version() >= Landlock.VERSION_WITH_PORTS, "this kernel filters no ports");
+        try (var own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var script = "for port in %d %d; do (: </dev/tcp/127.0.0.1/$port) 2>&1 | grep -om 1 denied || echo open; done"
+                    .formatted(own.getLocalPort(), proxy.getLocalPort());
+            var variables = Map.of("HTTPS_PROXY", "http://127.0.0.1:" + proxy.getLocalPort());
+
+            assertEquals("open\ndenied", run(true, variables, script));
+            assertEquals("open\nopen", run(false, variables, script));
+        }
     }
 
     @Test

@@ -120,6 +120,11 @@ public final class PatchVote {
             end(task, Decision.Outcome.Kind.SELECTED);
             return;
         }
+        var stop = NetworkStop.after(task, path);
+        if (stop.isPresent()) {
+            lifecycle.end(task, stop.get());
+            return;
+        }
         var decision = Objects.requireNonNull(store.decision(task.uid()));
         boolean completed = Objects.requireNonNull(task.step(path)).hasCompleted();
         if (path.equals(StepKey.BASELINE)) {

@@ -160,7 +160,7 @@ public final class Proofs {
             case ONLY_TESTS -> new Verdict(patch, ProofReason.ONLY_TESTS);
             case INSEPARABLE_TESTS -> new Verdict(patch, ProofReason.INSEPARABLE_TESTS);
             case TESTS_AND_FIX -> verdictOfRun(patch);
-            case UNKNOWN, CHECK_PASSED, CHECK_FAILED, CHECK_DISTURBED, CHECK_LACKS_DEPENDENCY ->
+            case UNKNOWN, CHECK_PASSED, CHECK_FAILED, CHECK_DISTURBED, CHECK_LACKS_DEPENDENCY, CHECK_LACKS_NETWORK ->
                 inconclusive(patch, "the candidate", candidate);
         };
     }

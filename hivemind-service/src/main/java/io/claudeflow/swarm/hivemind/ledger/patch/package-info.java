@@ -29,7 +29,7 @@
  *  COMPLETED &lt;-------+     The task's result is the winner's answer.
  * </pre>
  *
- * The task's deadline fails it in every state before CHOSEN, even if a patch has passed. After CHOSEN, the deadline completes it.
+ * A baseline or a check that seems to need the network fails the task, unless a patch has passed ({@code NetworkStop}). The task's deadline fails it in every state before CHOSEN, even if a patch has passed. After CHOSEN, the deadline completes it.
  *
  * <h2>Who wins</h2>
  * Only a patch that has passed can win. The finalists come from the first of these ranks that has a patch, however many candidates the others have.

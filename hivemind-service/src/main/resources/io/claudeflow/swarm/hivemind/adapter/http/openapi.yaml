@@ -1377,6 +1377,9 @@ components:
             type: string
           maxItems: 8
           type: array
+        network:
+          description: "Whether commands in the sandbox have the network. By default only the set-up on the unchanged inputs has it, and the task stops if its check seems to need it. With false, the task goes on."
+          type: boolean
         onExit:
           description: "A script that runs once after any end, with SWARM_PHASE, SWARM_REASON and SWARM_MESSAGE. A failed task stays failed."
           maxLength: 262144
@@ -1467,7 +1470,7 @@ components:
           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
           type: string
         sandbox:
-          description: "Whether scripts and a model's shell run in a sandbox. On a cluster, the SwarmCluster needs spec.sandbox too. Default: only a model's shell and its checks, in a task with inputs or uploaded items."
+          description: "Whether scripts and a model's shell run in a sandbox. Default: a model's shell, the checks of its work, and the scripts that get its files."
           type: boolean
         setup:
           description: "A bash script that installs dependencies in the working directory before each step. Later commands get the variables that it exports, and its files stay out of the patch."
@@ -1823,7 +1826,7 @@ components:
         codes:
           type: array
           items: {type: string}
-          description: "Stable codes for what the message says: WaitingForService, KeyRefused or CheckLacksDependency. A later release may add others."
+          description: "Stable codes for what the message says: WaitingForService, KeyRefused, CheckLacksDependency or CheckLacksNetwork. A later release may add others."
         generation: {type: integer, description: It grows with each change and each retry.}
         inputRequired: {type: boolean, description: Whether a call waits for approval.}
         reuse:

@@ -91,7 +91,7 @@ public final class AgentVariables {
     /** The folder with a token for the Kubernetes API that scripts may use; absent: they get none. */
     public static final String KUBERNETES_ACCOUNT = "SWARM_KUBERNETES_ACCOUNT";
 
-    /** In an agent's pod: {@code true} if steps that ask for a sandbox get one. An agent of an earlier release refuses to start with it. */
+    /** In an agent's pod: {@code false} if the steps that ask for a sandbox run without one. */
     public static final String SANDBOX = "AGENT_SANDBOX";
 
     private AgentVariables() {}

@@ -23,7 +23,9 @@ public enum TestFinding {
     /** A baseline or a proof has timed out, was killed, or has met a port that was in use. */
     CHECK_DISTURBED,
     /** A baseline has failed, and names a hidden file, a hidden variable or a missing dependency. */
-    CHECK_LACKS_DEPENDENCY;
+    CHECK_LACKS_DEPENDENCY,
+    /** A baseline or the check of a patch has failed, and seems to need the network, about which its task says nothing. */
+    CHECK_LACKS_NETWORK;
 
     /** Whether the check has run to its end, and has failed. */
     public boolean isFailure() {

@@ -11,6 +11,8 @@ public final class TaskCodes {
     public static final String WAITING_FOR_SERVICE = "WaitingForService";
     /** The task has failed, and the provider has refused the key in a step's last call of a model. */
     public static final String KEY_REFUSED = "KeyRefused";
+    /** The task has stopped, because its check seems to need the network, and {@code spec.network} is not set. */
+    public static final String CHECK_LACKS_NETWORK = "CheckLacksNetwork";
     /** {@code consensus.stopIfMissing} has ended the task. */
     public static final String CHECK_LACKS_DEPENDENCY = "CheckLacksDependency";
     /** A warning says that the pull request conflicts with its base. Only the status of a SwarmTask has this code. */

@@ -238,11 +238,27 @@ public record TaskSpec(String executor, String script, Map<String, String> param
                 || workflow.subtasks().stream().anyMatch(subtask -> word.equals(subtask.executor()));
     }
 
-    /** Whether the commands of that step ask for a sandbox. A check runs what a model has written. */
+    /** Whether the commands of that step ask for a sandbox. By default they do if a model has written them, or has written files that they may run. */
     public boolean sandboxed(String path) {
-        return !path.startsWith(StepKey.REVIEW) && Objects.requireNonNullElse(workspace.sandbox(),
-                (prompts(path) || path.startsWith(StepKey.CHECK) && usesLlm())
-                        && (workspace.hasFiles() || ItemSettings.of(agentFields).each().data() != null));
+        return !path.startsWith(StepKey.REVIEW) && Objects.requireNonNullElse(workspace.sandbox(), runsModelsWork(path));
+    }
+
+    private boolean runsModelsWork(String path) {
+        if (prompts(path)) {
+            return llm.tools().contains(LlmSettings.SHELL) || workspace.hasFiles()
+                    || ItemSettings.of(agentFields).each().data() != null;
+        }
+        if (path.startsWith(StepKey.CHECK)) {
+            return usesLlm();
+        }
+        return !path.equals(StepKey.EXIT) && (workspace.hasFiles() || !artifacts.isEmpty())
+                && workflow.ancestors(path).stream().anyMatch(earlier -> prompts(StepKey.SUB + earlier));
+    }
+
+    /** Whether any step of the task asks for a sandbox. */
+    public boolean hasSandboxedStep() {
+        return sandboxed("") || checked() && sandboxed(StepKey.CHECK)
+                || workflow.subtasks().stream().anyMatch(subtask -> sandboxed(StepKey.SUB + subtask.name()));
     }
 
     /** Whether several candidates work on copies of its inputs, and one of their patches is chosen. */

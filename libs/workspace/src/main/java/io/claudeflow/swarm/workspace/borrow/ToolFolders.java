@@ -3,6 +3,7 @@ package io.claudeflow.swarm.workspace.borrow;
 import io.claudeflow.swarm.workspace.environment.Borrowed.Item;
 import io.claudeflow.swarm.workspace.environment.Borrowed.Kind;
 import io.claudeflow.swarm.workspace.environment.Layout;
+import io.claudeflow.swarm.workspace.environment.OfflineSettings;
 import io.claudeflow.swarm.workspace.environment.TemporaryRepository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -260,6 +261,11 @@ final class ToolFolders {
         if (borrowing.has(GRADLE) && Files.isDirectory(caches.resolve("modules-2"))) {
             withoutOverlays.readable().add(caches.resolve("modules-2").toString());
             withoutOverlays.variables().put("GRADLE_RO_DEP_CACHE", caches.toString());
+        }
+        if (borrowing.has(GRADLE)) {
+            borrowing.toolchains.items()
+                    .add(new Item(Kind.TEXT, OfflineSettings.GRADLE_INIT_SCRIPT,
+                            Layout.HOME + "/.gradle/init.d/offline.gradle"));
         }
         var home = shell.home();
         var configuredRepository = Pattern.compile("<localRepository>\\s*(.+?)\\s*<")

@@ -79,7 +79,7 @@ public final class DeliveryRules {
                     + ", with which people ask for a further commit; choose another one.";
         }
         return sharesToken(spec) && (!sandboxes || Boolean.FALSE.equals(spec.sandbox()))
-                ? "spec.repositories.issueLabel: the text of an issue could make a model read the token that may write. Set spec.sandbox: true in the SwarmCluster and do not turn it off in the task, or put that token into a second Secret in spec.pullRequest.secretRef."
+                ? "spec.repositories.issueLabel: the text of an issue could make a model read the token that may write. Remove spec.sandbox: false from the SwarmCluster and the task, or put that token into a second Secret in spec.pullRequest.secretRef."
                 : null;
     }
 

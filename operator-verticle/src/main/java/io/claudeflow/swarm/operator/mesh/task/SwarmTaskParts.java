@@ -71,7 +71,7 @@ public record SwarmTaskParts(SwarmId swarm, Images images, TaskJobs jobs,
 
     /** Whether the agents can make a sandbox. Those of a local swarm need no setting for that. */
     boolean sandboxes(SwarmCluster cluster) {
-        return local || Boolean.TRUE.equals(cluster.getSpec().sandbox());
+        return local || !Boolean.FALSE.equals(cluster.getSpec().sandbox());
     }
 
     /** Whether the leader has said that it refuses new tasks. */

@@ -62,8 +62,8 @@ public final class AgentPodParts {
         if (cluster.usesLlm()) {
             env.add(PodParts.env(LlmVariables.GATEWAY_URL, scheme + names.modelGatewayApi()));
         }
-        if (Boolean.TRUE.equals(cluster.sandbox())) {
-            env.add(PodParts.env(AgentVariables.SANDBOX, "true"));
+        if (Boolean.FALSE.equals(cluster.sandbox())) {
+            env.add(PodParts.env(AgentVariables.SANDBOX, "false"));
         }
         // Also while it is turned off: another variable would replace all agents.
         if (cluster.autoscaling() != null) {

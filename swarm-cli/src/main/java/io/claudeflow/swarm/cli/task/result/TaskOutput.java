@@ -34,7 +34,6 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.agent.ResultFlaws;
-import io.claudeflow.swarm.sandbox.Sandbox;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -76,20 +75,6 @@ public final class TaskOutput {
         this.sample = sample;
         this.api = api;
         this.terminal = terminal;
-    }
-
-    /** An agent reports this only when its step has ended, which is too late to stop it. */
-    public void warnOfUnsandboxedLocalShell(KubeObject task) {
-        var spec = task.json().path("spec");
-        if (hasShell(spec.path("tools")) && !hasShell(spec.path("approve")) && !spec.has("sandbox")
-                && spec.path("inputs").isEmpty() && !spec.has("repositories")
-                && spec.at("/each/data").isMissingNode()) {
-            warn(List.of(Sandbox.unsandboxedWarning(true)));
-        }
-    }
-
-    private static boolean hasShell(JsonNode tools) {
-        return tools.valueStream().anyMatch(tool -> tool.asText().equals("shell"));
     }
 
     /** Only names the task, unless it is to wait. {@code created} is false if an equal one was running already. */

@@ -256,9 +256,6 @@ public final class Submission {
         RunContents.keepDigests(task, listed, () -> ServiceOptions.memory(api, swarm), terminal::warn);
         Spending.of(task, swarm).ifPresent(terminal::say);
         var output = new TaskOutput(api, terminal, sample, request.items.outputFile(context));
-        if (target.localSwarm().isPresent()) {
-            output.warnOfUnsandboxedLocalShell(task);
-        }
         return new Submitted(swarm, task, !running.found(), output);
     }
 

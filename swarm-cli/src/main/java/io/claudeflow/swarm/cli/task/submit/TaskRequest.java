@@ -64,8 +64,13 @@ public final class TaskRequest {
     @Mixin
     public RepositoryOptions repositories = new RepositoryOptions();
 
-    @Option(names = "--sandbox", negatable = true, description = "Keep commands from your files, the agent's token and other tasks. Default: only a model's shell and its checks, with --input, --repo or --rows.")
+    @Option(names = "--sandbox", negatable = true, description = "Keep commands from your files, the network, the agent's token and other tasks. Default: a model's shell, its checks, and scripts that get its files.")
     public @Nullable Boolean sandbox;
+
+    /** The description of {@code --network}, which {@code swarm fix} has too. */
+    public static final String NETWORK_HELP = "Give the sandbox the network, for tests that need a database or a registry. By default only --setup has it, and a check that seems to need it stops the task; --no-network goes on.";
+    @Option(names = "--network", negatable = true, description = NETWORK_HELP)
+    public @Nullable Boolean network;
 
     @Option(names = "--execution", paramLabel = "agent|job", description = "Whether it runs on an agent or as a Job. Default: as the SwarmCluster says.")
     public @Nullable String execution;
@@ -155,6 +160,9 @@ public final class TaskRequest {
                 .put("onExit", onExit)
                 .put("execution", execution)
                 .put("setup", setup);
+        if (network != null) {
+            fields.put("network", network);
+        }
         model.addTo(fields, alwaysBudgeted ? TaskBudget.NONE : budget);
         specialization.forEach(subject -> fields.withArrayProperty("preferredSpecialization").add(subject));
         artifacts.forEach(path -> fields.withArrayProperty("artifacts").add(path));

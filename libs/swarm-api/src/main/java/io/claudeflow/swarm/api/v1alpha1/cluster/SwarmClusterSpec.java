@@ -92,7 +92,7 @@ public record SwarmClusterSpec(
         @Nullable MemoryGatewaySpec memoryGateway,
         @JsonPropertyDescription("Gives scripts a token for the Kubernetes API. A Role that reads Secrets then lets them read the keys of providers. Default: no token.") //
         @Nullable KubernetesAccessSpec kubernetesAccess,
-        @JsonPropertyDescription("Whether steps that ask for a sandbox get one in their pod, which hides its tokens and other steps. The nodes need Linux 5.19 with Landlock. Default false; a local swarm always has a sandbox.") //
+        @JsonPropertyDescription("Whether steps that ask for a sandbox get one in their pod, which hides its tokens and other steps. The nodes need Linux 5.19 with Landlock. Default true. With false, those steps run without one. A local swarm always has a sandbox.") //
         @Nullable Boolean sandbox,
         @JsonPropertyDescription("Language models that tasks may select by their names. Adding one restarts no agent.") //
         @Size(max = 32) List<LanguageModelSpec> languageModels,

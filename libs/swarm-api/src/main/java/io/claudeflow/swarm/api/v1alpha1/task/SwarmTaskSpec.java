@@ -158,7 +158,7 @@ public record SwarmTaskSpec(
         @Size(max = 256) List<@Size(min = 1, max = 253) String> unmasked,
         @JsonPropertyDescription("Files for the working directory of every step. swarm task diff prints what the task has changed in them.") //
         @Size(max = 16) List<InputSpec> inputs,
-        @JsonPropertyDescription("Whether scripts and a model's shell run in a sandbox. On a cluster, the SwarmCluster needs spec.sandbox too. Default: only a model's shell and its checks, in a task with inputs or uploaded items.") //
+        @JsonPropertyDescription("Whether scripts and a model's shell run in a sandbox. Default: a model's shell, the checks of its work, and the scripts that get its files.") //
         @Nullable Boolean sandbox,
         @JsonPropertyDescription("An upload with the conversation and the changes of an earlier task, as swarm task continue stores it.") //
         @Pattern(InputSpec.UPLOAD) @Nullable String continues,
@@ -181,7 +181,9 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("Delivers the patch as a pull request. The task needs exactly one input from git, or repositories.") //
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PullRequestSpec pullRequest,
         @JsonPropertyDescription("Names from the SwarmCluster's languageModels, the cheapest first. Candidates that take turns use them in this order, and other steps use the last. Default: each agent's own model, and with consensus.inTurn the SwarmCluster's defaultLanguageModels.") //
-        @Size(max = Patterns.TASK_MODELS) List<@Size(min = 1, max = Patterns.MODEL_NAME_LENGTH) String> languageModels) {
+        @Size(max = Patterns.TASK_MODELS) List<@Size(min = 1, max = Patterns.MODEL_NAME_LENGTH) String> languageModels,
+        @JsonPropertyDescription("Whether commands in the sandbox have the network. By default only the set-up on the unchanged inputs has it, and the task stops if its check seems to need it. With false, the task goes on.") //
+        @Nullable Boolean network) {
 
     public SwarmTaskSpec {
         languageModels = Absent.list(languageModels);
@@ -202,7 +204,7 @@ public record SwarmTaskSpec(
         preferredSpecialization = Absent.list(preferredSpecialization);
     }
 
-    /** Leaves {@code languageModels} unset. */
+    /** Leaves {@code languageModels} and {@code network} unset. */
     public SwarmTaskSpec(@Nullable String task, @Nullable String clusterRef, @Nullable Executor executor,
             @Nullable Execution execution, @Nullable Strategy strategy, @Nullable IntOrString priority,
             @Nullable String timeout, @Nullable String queueTimeout, @Nullable String startTimeout,
@@ -226,7 +228,7 @@ public record SwarmTaskSpec(
                 executorImage, executorRuntime, nodeSelector, tolerations, resources, suspend, cancel,
                 ttlSecondsAfterFinished, result, tools, approve, answer, budget, artifacts, rerun, schedule, unmasked,
                 inputs, sandbox, continues, onExit, setup, borrow, protect, preferredSpecialization, each, reuse,
-                repositories, pullRequest, List.of());
+                repositories, pullRequest, List.of(), null);
     }
 
     /** @deprecated leaves the fields after {@code reuse} unset; use the constructor with all components */

@@ -91,7 +91,7 @@ public record SwarmTaskStatus(
         @JsonPropertyDescription("Of a vote on patches: whether the patch that has won is proven.") //
         @Nullable ProofStatus proof,
         @JsonPropertyDescription("Stable codes for what the message and the warnings say: AgentsBusy, WaitingForService,"
-                + " KeyRefused, CheckLacksDependency or PullRequestConflicts. A later release may add others.") //
+                + " KeyRefused, CheckLacksDependency, CheckLacksNetwork or PullRequestConflicts. A later release may add others.") //
         List<String> codes) {
 
     public SwarmTaskStatus {
