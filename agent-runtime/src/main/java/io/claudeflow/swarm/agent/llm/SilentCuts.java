@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.TokenEstimate;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
@@ -50,8 +51,8 @@ public record SilentCuts(Model model, Consumer<String> warnings) implements Mode
             return new Answer(400, refusal.toString(), answer.spent());
         }
         if (counted < FAR_BELOW * Math.min(fewest, text.length() / CHARS_PER_ASSUMED_TOKEN)) {
-            warnings.accept("the server has counted far fewer tokens than the prompt has, so it may have dropped"
-                    + " the beginning; check the answer, and " + FIX);
+            warnings.accept(Gaps.certain("the server has counted far fewer tokens than the prompt has, so it may have dropped"
+                    + " the beginning; check the answer, and " + FIX));
         }
         return answer;
     }

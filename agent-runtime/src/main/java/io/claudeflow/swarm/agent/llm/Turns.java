@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.agent.llm.AnswerFormat.OpenObjects;
 import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.TokenEstimate;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -331,12 +332,12 @@ final class Turns {
         var warnings = new ArrayList<String>();
         conversation.all(Entry.Prompt.class)
                 .filter(prompt -> !sent(prompt).equals(prompt.text()))
-                .forEach(prompt -> warnings.add("the model got "
+                .forEach(prompt -> warnings.add(Gaps.certain("the model got "
                         + Math.min(99, 100L * sent(prompt).length() / prompt.text().length())
-                        + " % of its prompt, because the item, the parameters and earlier results do not fit its context, so the middle of the longest is missing; use a larger context, or leave out --cut if you have set it"));
+                        + " % of its prompt, because the item, the parameters and earlier results do not fit its context, so the middle of the longest is missing; use a larger context, or leave out --cut if you have set it")));
         if (attachment != null && lacksPictures()) {
-            warnings.add("the model got only text, because the provider has refused " + attachment.name()
-                    + "; choose a model that takes pictures");
+            warnings.add(Gaps.certain("the model got only text, because the provider has refused " + attachment.name()
+                    + "; choose a model that takes pictures"));
         }
         if (dropped() > 0 || anOutputLacks(Loss.ALL)) {
             warnings.add(

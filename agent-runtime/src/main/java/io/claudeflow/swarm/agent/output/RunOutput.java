@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,13 @@ public final class RunOutput {
                 output.addWarnings(masked);
             }
         }
+    }
+
+    /** Removes the warnings that pass the test from the task's status, and returns them. */
+    public synchronized List<String> takeWarnings(Predicate<String> test) {
+        var byTest = output.getWarningsList().stream().collect(Collectors.partitioningBy(test));
+        output.clearWarnings().addAllWarnings(byTest.getOrDefault(false, List.of()));
+        return byTest.getOrDefault(true, List.of());
     }
 
     /** Writes further warnings only to the log, because this step repeats another one that has reported them. */

@@ -37,7 +37,10 @@ public enum DocumentKind {
             throw new IOException(name + " is a symbolic link, which is not followed");
         }
         var head = head(file);
-        if (PDF_HEAD.matcher(head).lookingAt()) {
+        var unread = UnreadFile.reason(head, file);
+        if (unread.isPresent()) {
+            throw new IOException(name + " " + unread.get());
+        } else if (PDF_HEAD.matcher(head).lookingAt()) {
             return PDF;
         } else if (PICTURE_HEAD.matcher(head).lookingAt()) {
             return PICTURE;

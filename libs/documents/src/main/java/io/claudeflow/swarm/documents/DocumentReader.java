@@ -75,8 +75,8 @@ public final class DocumentReader implements Closeable {
     }
 
     /**
-     * The text in which values are looked up, also of a PDF that the provider gets itself. It reports no warnings. Call it only when no further
-     * request follows, because it may hold the memory that a request would wait for.
+     * The text in which values are looked up, also of a PDF that the provider gets itself. It reports only the warnings of {@link Gaps}, which
+     * a kept answer may lack. Call it only when no further request follows, because it may hold the memory that a request would wait for.
      */
     public List<Passage> passages(String name, FileVersion file, Options options) throws IOException {
         var kind = DocumentKind.of(name, file);
@@ -87,7 +87,13 @@ public final class DocumentReader implements Closeable {
         }
         var result = convert(Conversion.Job.SECTIONS, name, file);
         reserveOnce(result.textBytes());
-        return result.passages();
+        var passages = result.passages();
+        if (kind != DocumentKind.PDF || !options.takesPdf()) {
+            result.reply().warnings().stream().filter(Gaps::isGap).forEach(warnings);
+        } else if (passages.stream().anyMatch(passage -> !passage.file().isEmpty())) {
+            warnings.accept(Gaps.possible("the provider got the PDF itself, and may not have read the files attached to it"));
+        }
+        return passages;
     }
 
     private static boolean isPlain(DocumentKind kind, FileVersion file, Options options) throws IOException {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Reads a file that no parser is needed for. */
 public final class PlainText {
-    private static final int MAX_BYTES_WITH_FILES = 64 << 20;
+    static final int MAX_BYTES_WITH_FILES = 64 << 20;
     private static final Pattern BINARY = Pattern.compile("[\\x00-\\x06]");
     /** The byte order mark that Windows writes at the start of a UTF-16 file. */
     private static final Pattern UTF_16_BOM = Pattern.compile("\\xFF\\xFE|\\xFE\\xFF");

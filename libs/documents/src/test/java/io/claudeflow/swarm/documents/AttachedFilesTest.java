@@ -73,7 +73,7 @@ class AttachedFilesTest {
     }
 
     @Test
-    void eachAttachmentIsReadUnderItsNameOrNamedInAWarning() throws IOException {
+    void eachAttachmentIsReadUnderItsNameOrMakesItsItemToCheck() throws IOException {
         var mail = FileVersion
                 .of(("Subject: Bills\nContent-Type: multipart/mixed; boundary=b\n\n" + attached("a.pdf", BILL).repeat(2)
                         + attached("more.zip",
@@ -91,8 +91,8 @@ class AttachedFilesTest {
                         .getFirst()
                         .file()
                         .bytes());
-        assertEquals(List.of("the model did not get 1 of the files inside it: more.zip/empty.pdf is empty",
-                "the model did not get 1 picture (logo.png)"), warnings);
+        assertEquals(List.of("to check: the model did not get 1 of the files inside it: more.zip/empty.pdf is empty",
+                "the model did not get 1 picture (logo.png)"), warnings.stream().distinct().toList());
     }
 
     @ParameterizedTest

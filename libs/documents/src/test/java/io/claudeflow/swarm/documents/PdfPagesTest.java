@@ -140,7 +140,7 @@ class PdfPagesTest {
     void aPictureInTheTextIsNamedButALogoIsNot() throws IOException {
         assertInstanceOf(Document.Text.class,
                 read(Pdfs.of(LETTER + picture(0, 700, 600, 100), LETTER + picture(50, 200, 300, 200))));
-        assertEquals(List.of("the model did not get the pictures on page 2"), warnings);
+        assertEquals(List.of(Gaps.possible("the model did not get the pictures on page 2")), warnings);
     }
 
     @Test
@@ -152,6 +152,6 @@ class PdfPagesTest {
         var damaged = (Document.Pages) read(Pdfs.of(scan.replace("/P", "/D")));
         assertEquals(1,
                 reader.render(damaged, List.of(Objects.requireNonNull(damaged.pages().getFirst().picture()))).size());
-        assertEquals(List.of("a picture on page 1 cannot be decoded, so the model did not get it"), warnings);
+        assertEquals(List.of("to check: a picture on page 1 cannot be decoded, so the model did not get it"), warnings);
     }
 }

@@ -2,6 +2,8 @@ package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.task.table.ItemPattern;
 import io.claudeflow.swarm.cli.task.table.WrittenTable;
+import io.claudeflow.swarm.documents.Conversion;
+import io.claudeflow.swarm.documents.UnreadFile;
 import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -49,7 +51,11 @@ public final class ExtractDocuments implements Closeable {
     private final NavigableMap<String, FileVersion> files = new TreeMap<>();
     private final Map<String, List<String>> leftOutByKind = new TreeMap<>();
     private final Set<Path> seen = new HashSet<>();
+    private final Set<Path> folders = new HashSet<>();
     private final List<ZipArchive> archives = new ArrayList<>();
+    /** The symbolic links that were found in folders, by the names that their items would have. */
+    private final Map<String, Path> links = new TreeMap<>();
+    private final List<String> unread = new ArrayList<>();
     private byte[] fingerprint = {};
 
     /** @param output the file that will get the table */
@@ -77,8 +83,33 @@ public final class ExtractDocuments implements Closeable {
                 .toList();
     }
 
-    /** Throws Invalid. */
-    void add(String input) {
+    /** One sentence for each document that was not read, and whose row will fail. */
+    List<String> unread() {
+        return unread;
+    }
+
+    /** Call it once. Throws Invalid. */
+    void addAll(List<String> inputs) {
+        inputs.forEach(this::add);
+        links.forEach((name, link) -> {
+            if (leadsToKnownFiles(link)) {
+                leaveOut("symbolic links to other inputs", name);
+            } else {
+                putUnread(name, "is a symbolic link, which is not followed; name it as an input, or list it in a .swarmignore");
+            }
+        });
+    }
+
+    private boolean leadsToKnownFiles(Path link) {
+        try {
+            var target = link.toRealPath();
+            return link.equals(output) || seen.contains(target) || folders.contains(target);
+        } catch (IOException broken) {
+            return link.equals(output);
+        }
+    }
+
+    private void add(String input) {
         var path = directory.resolve(input).normalize();
         try {
             if (input.isEmpty()) {
@@ -130,6 +161,9 @@ public final class ExtractDocuments implements Closeable {
     private boolean addFolder(Path folder, String folderName, int depth, Predicate<Path> wanted) throws IOException {
         var ignore = ignoreRules(folder);
         boolean found = false;
+        if (depth == Integer.MAX_VALUE) {
+            folders.add(folder.toRealPath());
+        }
         try (var entries = Files.list(folder)) {
             for (var path : entries.sorted().toList()) {
                 var name = (folderName.isEmpty() ? "" : folderName + "/") + path.getFileName();
@@ -140,14 +174,14 @@ public final class ExtractDocuments implements Closeable {
                 found |= !isFolder;
                 if (String.valueOf(path.getFileName()).startsWith(".")) {
                     leaveOut(HIDDEN, name);
-                } else if (Files.isSymbolicLink(path)) {
-                    leaveOut("symbolic links that you have not named", name);
-                } else if (isFolder && Files.isReadable(path)) {
+                } else if (isFolder && Files.isReadable(path) && !Files.isSymbolicLink(path)) {
                     found |= wanted.test(path)
                             ? addFolder(path, name, Integer.MAX_VALUE, _ -> true)
                             : addFolder(path, name, depth - 1, wanted);
                 } else if (ignore.namesAnyOf(path)) {
                     leaveOut("files that a .swarmignore names", name);
+                } else if (Files.isSymbolicLink(path)) {
+                    links.put(name, path);
                 } else {
                     addFile(path, name);
                 }
@@ -165,8 +199,11 @@ public final class ExtractDocuments implements Closeable {
     }
 
     private void addFile(Path path, String name) throws IOException {
-        if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
-            leaveOut("files that cannot be read", name);
+        if (!Files.isReadable(path)) {
+            putUnread(name, "cannot be read, because you lack the permission; change that, or list it in a .swarmignore");
+            return;
+        } else if (!Files.isRegularFile(path)) {
+            leaveOut(HIDDEN, name);
             return;
         }
         var real = path.toRealPath();
@@ -212,30 +249,51 @@ public final class ExtractDocuments implements Closeable {
                 continue;
             }
             try {
-                member.file().copyTo(OutputStream.nullOutputStream());
+                if (member.file().size() <= Conversion.MAX_FILE_BYTES) {
+                    member.file().copyTo(OutputStream.nullOutputStream());
+                }
                 put(name, member.file(), file);
+            } catch (ZipArchive.MemberException e) {
+                putUnread(name, String.valueOf(e.getMessage()));
             } catch (IOException e) {
-                leaveOut("files that cannot be unpacked", name + " (" + e.getMessage() + ")");
+                putUnread(name, "is damaged, and cannot be unpacked");
             }
         }
     }
 
     /** @param origin the file itself, or its zip file */
     private void put(String name, FileVersion file, Path origin) throws IOException {
-        if (ItemPattern.isMetadata(name)) {
+        var refusal = UnreadFile.refusal(name, file);
+        if (refusal.isPresent()) {
+            putUnread(name, refusal.get());
+        } else if (ItemPattern.isMetadata(name)) {
             leaveOut(HIDDEN, name);
         } else if (file.size() == 0) {
             leaveOut("empty files", name);
         } else {
-            var unique = plain(name);
-            for (int copy = 2; files.putIfAbsent(unique, file) != null; copy++) {
-                unique = plain(name).replaceFirst("(\\.[^./]*)?$", " (" + copy + ")$1");
-            }
-            var digest = Sha256.digest();
-            digest.update(fingerprint);
-            fingerprint = digest.digest((unique + "\n" + file.size() + "\n" + Files.getLastModifiedTime(origin))
-                    .getBytes(StandardCharsets.UTF_8));
+            addItem(name, file, Files.getLastModifiedTime(origin).toString());
         }
+    }
+
+    /** @param reason continues a sentence that begins with the name */
+    private void putUnread(String name, String reason) {
+        if (ItemPattern.isMetadata(name)) {
+            leaveOut(HIDDEN, name);
+        } else {
+            unread.add(name + " " + reason);
+            addItem(name, UnreadFile.of(name, reason), reason);
+        }
+    }
+
+    /** @param version changes when the file does */
+    private void addItem(String name, FileVersion file, String version) {
+        var unique = plain(name);
+        for (int copy = 2; files.putIfAbsent(unique, file) != null; copy++) {
+            unique = plain(name).replaceFirst("(\\.[^./]*)?$", " (" + copy + ")$1");
+        }
+        var digest = Sha256.digest();
+        digest.update(fingerprint);
+        fingerprint = digest.digest((unique + "\n" + file.size() + "\n" + version).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Makes a name a relative path that stays inside its folder. An upload would read a backslash as a slash. */

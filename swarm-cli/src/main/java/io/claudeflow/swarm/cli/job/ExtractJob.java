@@ -16,6 +16,7 @@ import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ public final class ExtractJob {
     public boolean each;
     @Option(names = "--rows", description = "Read the file as a table, whatever its name.")
     public boolean rows;
-    @Option(names = "--sheet", paramLabel = "NAME", description = "The sheet with the rows. Default: the first that has cells.")
+    @Option(names = "--sheet", paramLabel = "NAME", description = "The sheet with the rows. It is needed if several sheets have rows.")
     public @Nullable String sheet;
     @Option(names = "--sources", negatable = true, description = "Mark values that are not in their item. Default: on for the fields of documents.")
     public @Nullable Boolean sources;
@@ -172,10 +173,12 @@ public final class ExtractJob {
     }
 
     private TableItems collect(ExtractDocuments documents, Terminal terminal) {
-        inputs.forEach(documents::add);
+        documents.addAll(inputs);
         documents.notices().forEach(terminal::warn);
         int count = documents.files().size();
         require(count > 0, "there is no document in " + String.join(", ", inputs));
+        require(count > documents.unread().size(),
+                Phrases.printable("no document can be read: " + InputFiles.some(InputFiles.NAMED, documents.unread())));
         var single = count == 1 && !each ? inputs.getFirst() : "";
         var hint = single.matches("(?is).*\\.(xls|xlsm|ods)")
                 ? "; for an answer to each of its rows, save it as .xlsx or .csv"

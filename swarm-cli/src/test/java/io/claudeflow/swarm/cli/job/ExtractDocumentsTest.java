@@ -1,17 +1,22 @@
 package io.claudeflow.swarm.cli.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.documents.DocumentKind;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -20,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExtractDocumentsTest {
     private final Path root;
     private List<String> notices = List.of();
+    private List<String> failures = List.of();
 
     ExtractDocumentsTest(@TempDir Path root) {
         this.root = root;
@@ -71,8 +77,21 @@ class ExtractDocumentsTest {
         assertEquals(List.of("cut.zip"), items("../cut.zip"));
 
         stateSize(zip("a.txt"), 1);
-        assertEquals(List.of(), items("../in.zip"));
-        assertTrue(notices.getFirst().contains("in.zip/a.txt (is damaged"), notices.toString());
+        assertEquals(List.of("in.zip/a.txt"), items("../in.zip"));
+        assertLinesMatch(List.of("in.zip/a.txt is damaged.*"), failures);
+    }
+
+    @Test
+    void aDocumentThatIsNotReadIsAnItemThatFailsWithTheReason() throws IOException {
+        write("here/download.pdf", "");
+        Files.createSymbolicLink(root.resolve("here/link.txt"), write("elsewhere/a.txt", "a"));
+        try (var huge = new RandomAccessFile(write("here/huge.txt", "text ".repeat(300)).toFile(), "rw")) {
+            huge.setLength(2L << 30);
+        }
+
+        assertEquals(List.of("download.pdf", "huge.txt", "link.txt"), items("."));
+        assertLinesMatch(List.of("download.pdf is empty", "huge.txt has more than 16 MiB of text; split it",
+                "link.txt is a symbolic link.*"), failures);
     }
 
     @Test
@@ -89,9 +108,20 @@ class ExtractDocumentsTest {
 
     private List<String> items(String... inputs) throws IOException {
         try (var documents = new ExtractDocuments(root.resolve("here"), root.resolve("here/out.csv"))) {
-            List.of(inputs).forEach(documents::add);
+            documents.addAll(List.of(inputs));
+            failures = documents.files().entrySet().stream().flatMap(file -> failure(file.getKey(), file.getValue())).toList();
             notices = documents.notices();
             return List.copyOf(documents.files().keySet());
+        }
+    }
+
+    /** Returns the message with which an agent refuses the file. */
+    private static Stream<String> failure(String name, FileVersion file) {
+        try {
+            var _ = DocumentKind.of(name, file);
+            return Stream.empty();
+        } catch (IOException e) {
+            return Stream.of(String.valueOf(e.getMessage()));
         }
     }
 

@@ -43,7 +43,7 @@ class TableItemsTest {
 
     private TableItems documents() {
         var documents = new ExtractDocuments(folder, null);
-        documents.add(".");
+        documents.addAll(List.of("."));
         return new DocumentItems(documents, _ -> {});
     }
 

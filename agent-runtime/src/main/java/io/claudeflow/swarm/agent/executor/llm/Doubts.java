@@ -22,7 +22,7 @@ record Doubts(List<String> ofItem, Map<String, String> ofValues) {
     Doubts and(Doubts other) {
         var values = new LinkedHashMap<>(ofValues);
         values.putAll(other.ofValues);
-        return new Doubts(Stream.concat(ofItem.stream(), other.ofItem.stream()).toList(), values);
+        return new Doubts(Stream.concat(ofItem.stream(), other.ofItem.stream()).distinct().toList(), values);
     }
 
     Doubts masked(UnaryOperator<String> mask) {

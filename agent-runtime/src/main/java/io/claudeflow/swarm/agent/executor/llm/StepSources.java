@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.documents.DocumentReader;
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.learn.ItemText;
 import io.claudeflow.swarm.documents.source.CheckWarning;
 import io.claudeflow.swarm.documents.source.Lookup;
 import io.claudeflow.swarm.documents.source.RepeatedRows;
 import io.claudeflow.swarm.documents.source.SeveralDocuments;
+import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.io.IOException;
@@ -40,11 +42,29 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, RunO
      */
     void lookUp(String answer, String schema, Doubts doubts) throws IOException {
         if (wanted()) {
-            var verdict = verdict(parsed(answer), parsedSchema(schema), doubts.masked(output.mask()::on));
+            var noun = files.base().containsKey(path()) ? "document" : row().isPresent() ? "row" : "item";
+            // The lookup reads the document, and so may add to the gaps.
+            var verdict = verdict(parsed(answer), parsedSchema(schema), noun)
+                    .with(gaps(answer).and(doubts.masked(output.mask()::on)), noun);
             output.sources(verdict.sources().withContent(content()), verdict.warning());
-        } else if (!doubts.isEmpty()) {
-            output.warn(CheckWarning.of(doubts.ofItem(), doubts.ofValues(), List.of(), ""));
+            return;
         }
+        var all = files.items().isItem() ? gaps(answer).and(doubts) : doubts;
+        if (!all.isEmpty()) {
+            output.warn(CheckWarning.of(all.ofItem(), all.ofValues(), List.of(), ""));
+        }
+    }
+
+    /** Turns the step's warnings about what the model did not get into doubts. */
+    private Doubts gaps(String answer) {
+        var value = parsed(answer);
+        return new Doubts(
+                output.takeWarnings(
+                        warning -> Gaps.castsDoubt(warning, value) || ReleasedTexts.saysItemWasNotRead(warning))
+                        .stream()
+                        .map(Gaps::reason)
+                        .toList(),
+                Map.of());
     }
 
     /**
@@ -72,19 +92,17 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, RunO
         return files.base().getOrDefault(path(), Objects.requireNonNull(files.items().item()).data()).digest();
     }
 
-    private SourceVerdict verdict(JsonNode answer, JsonNode schema, Doubts doubts) throws IOException {
+    private SourceVerdict verdict(JsonNode answer, JsonNode schema, String noun) throws IOException {
         var row = row();
         if (row.isPresent()) {
-            return SourceVerdict.of(Lookup.inRow(answer, schema, row.get(), output.mask()::on), "row", false)
-                    .with(doubts, "row");
+            return SourceVerdict.of(Lookup.inRow(answer, schema, row.get(), output.mask()::on), noun, false);
         }
-        var noun = files.base().containsKey(path()) ? "document" : "item";
         List<Passage> passages;
         try {
             passages = passages();
         } catch (IOException e) {
             // The model has answered, with a shell or from the file itself, and that answer is paid for.
-            return SourceVerdict.notChecked(String.valueOf(e.getMessage())).with(doubts, noun);
+            return SourceVerdict.notChecked(String.valueOf(e.getMessage()));
         }
         output.text(content(), ItemText.of(passages, StoredText.MAX_BYTES));
         var ofText = new Doubts(Stream
@@ -93,7 +111,7 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, RunO
                 .toList(), Map.of());
         return SourceVerdict
                 .of(Lookup.inDocument(answer, schema, passages), noun, passages.stream().anyMatch(Passage::picture))
-                .with(ofText.and(doubts), noun);
+                .with(ofText, noun);
     }
 
     private String path() throws IOException {

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.documents.convert;
 
 import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.documents.DocumentKind;
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.PlainText;
 import io.claudeflow.swarm.documents.text.Encodings;
@@ -48,14 +49,14 @@ final class ItemContent {
         }
         var all = new ArrayList<String>();
         if (!failures.isEmpty()) {
-            all.add("the model did not get " + failures.size() + " of the files inside it: " + some(failures, "; "));
+            all.add(Gaps.certain("the model did not get " + failures.size() + " of the files inside it: " + some(failures, "; ")));
         }
         warnings.forEach((warning, files) -> {
             if (files.removeIf(String::isEmpty)) {
                 all.add(warning);
             }
             if (!files.isEmpty()) {
-                all.add(some(files, ", ") + ": " + warning);
+                all.add(Gaps.inFiles(some(files, ", "), warning));
             }
         });
         return all;
@@ -100,7 +101,7 @@ final class ItemContent {
                     var skipped = new SkippedContent();
                     var text = new EncodedAttachments(attachments, skipped, warn)
                             .outOfText(PlainText.readWithFiles(name, FileVersion.of(file)));
-                    skipped.describe().ifPresent(content -> warn.accept("the model did not get " + content));
+                    skipped.warning().ifPresent(warn);
                     output.add(new Passage(label, 0, text, false), null);
                 }
                 case OFFICE, MARKUP -> {
@@ -158,7 +159,7 @@ final class ItemContent {
         }
     }
 
-    /** A file that cannot be read is named in a warning. A limit of the whole item, or a full disk, ends the conversion. */
+    /** A file that cannot be read makes the item to check. A limit of the whole item, or a full disk, ends the conversion. */
     private void tryInner(String name, Reading reading) throws IOException {
         try {
             reading.run();

@@ -231,6 +231,8 @@ final class MailText {
         var name = name(part);
         if (part.getMimeType().startsWith("image/")) {
             skipped.picture(name);
+        } else if (part.getMimeType().matches("text/.*|.*-signature")) {
+            skipped.redundantFile(name);
         } else {
             skipped.file(name);
         }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.documents.convert;
 
 import io.claudeflow.swarm.documents.DocumentKind;
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.workspace.files.FileVersion;
@@ -53,7 +54,7 @@ import org.xml.sax.SAXException;
 
 /** Turns the files of office programs, web pages and mail into Markdown, with Tika. */
 final class OfficeText {
-    static final String ONLY_HEADERS = "the mail is empty or encrypted, so the model got only its headers";
+    static final String ONLY_HEADERS = Gaps.certain("the mail is empty or encrypted, so the model got only its headers");
     private static final String WORKBOOK = ".*(spreadsheetml\\.(sheet|template)|excel\\.sheet\\.macroenabled.*)";
     private static final AutoDetectParser PARSER = new AutoDetectParser(new DefaultDetector(), new OOXMLParser(),
             new OfficeParser(),
@@ -83,7 +84,7 @@ final class OfficeText {
             throw new UnreadableException("has no text"
                     + skipped.describe().map(content -> ", only " + content + "; save it as a PDF").orElse(""));
         }
-        skipped.describe().ifPresent(content -> warnings.accept("the model did not get " + content));
+        skipped.warning().ifPresent(warnings);
         return text;
     }
 
@@ -161,7 +162,7 @@ final class OfficeText {
                         TikaCoreProperties.TIKA_META_EXCEPTION_EMBEDDED_STREAM,
                         TikaCoreProperties.EMBEDDED_EXCEPTION)
                 .anyMatch(problem -> metadata.get(problem) != null)) {
-            warnings.accept("a part of the file is damaged, and the model did not get it");
+            warnings.accept(Gaps.certain("a part of the file is damaged, and the model did not get it"));
         }
         if (attachments != null && attachments.files().isEmpty() && handler.text().isBlank()) {
             warnings.accept(ONLY_HEADERS);
@@ -251,7 +252,7 @@ final class OfficeText {
             } else if (!name.matches("(?is)(.*/)?thumbnail[^/]*")
                     && (book || !"THUMBNAIL".equals(metadata.get(TikaCoreProperties.EMBEDDED_RESOURCE_TYPE)))) {
                 if (String.valueOf(metadata.get(HttpHeaders.CONTENT_TYPE)).startsWith("image/")) {
-                    skipped.picture(name);
+                    skipped.picture(name, stream.getPath());
                 } else {
                     skipped.file(name);
                 }

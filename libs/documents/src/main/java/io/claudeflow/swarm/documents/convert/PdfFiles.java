@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert;
 
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.PageNumbers;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.convert.pdf.BundledFont;
@@ -77,13 +78,13 @@ final class PdfFiles {
             }
         }
         if (!lackingText.isEmpty()) {
-            warnings.accept("the picture of " + PageNumbers.describe(lackingText)
+            warnings.accept(Gaps.possible("the picture of " + PageNumbers.describe(lackingText)
                     + " lacks characters or entries for which the PDF has no font or drawing, so the model got them at most as text;"
-                    + " print it to a new PDF to include them");
+                    + " print it to a new PDF to include them"));
         }
         if (!incomplete.isEmpty()) {
-            warnings.accept("a picture on " + PageNumbers.describe(incomplete)
-                    + " cannot be decoded, so the model did not get it");
+            warnings.accept(Gaps.certain("a picture on " + PageNumbers.describe(incomplete)
+                    + " cannot be decoded, so the model did not get it"));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.documents.convert;
 
 import io.claudeflow.swarm.documents.Conversion;
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.PageNumbers;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.convert.pdf.PageContent;
@@ -50,15 +51,15 @@ final class PdfText {
                     throw new UnreadableException(
                             problem + "; print it to a new PDF, or set llm.takesPdf if the model's server takes PDFs");
                 }
-                warnings.accept("the PDF " + problem
-                        + ", so the model got only their text; print it to a new PDF to include them");
+                warnings.accept(Gaps.certain("the PDF " + problem
+                        + ", so the model got only their text; print it to a new PDF to include them"));
             }
             if (scans.isEmpty() && pages.stream().allMatch(page -> page.text().isBlank())) {
                 throw new UnreadableException("is empty: its pages have no text and no pictures");
             }
             var illustrated = numbers(pages, PageContent.Graphics.SMALL_PICTURES);
             if (!illustrated.isEmpty()) {
-                warnings.accept("the model did not get the pictures on " + PageNumbers.describe(illustrated));
+                warnings.accept(Gaps.possible("the model did not get the pictures on " + PageNumbers.describe(illustrated)));
             }
             var withUnshown = IntStream.rangeClosed(1, pages.size())
                     .filter(number -> hasUnshownText(pages, number - 1))

@@ -8,6 +8,7 @@ import com.drew.metadata.exif.ExifIFD0Directory;
 import com.drew.metadata.iptc.IptcDirectory;
 import com.drew.metadata.xmp.XmpDirectory;
 import io.claudeflow.swarm.documents.DocumentKind;
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.awt.Color;
@@ -88,12 +89,21 @@ final class Pictures {
     /** False for a file that is no picture, or is damaged. */
     static boolean isLogo(Path file) {
         try {
-            if (DocumentKind.of("", FileVersion.of(file)) != DocumentKind.PICTURE) {
+            if (!isPicture(file)) {
                 return false;
             }
             var size = size(file);
             return Math.min(size.width, size.height) < MIN_SIDE || (long) size.width * size.height < MIN_PIXELS;
         } catch (IOException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    /** Whether it has one of the formats that a model can get. */
+    static boolean isPicture(Path file) {
+        try {
+            return DocumentKind.of("", FileVersion.of(file)) == DocumentKind.PICTURE;
+        } catch (IOException otherFormat) {
             return false;
         }
     }
@@ -136,8 +146,8 @@ final class Pictures {
             }
         }
         if (frames > 1) {
-            warnings.accept("the model got only the first of the " + frames
-                    + " pages or frames of the picture; it reads all pages of a PDF");
+            warnings.accept(Gaps.certain("the model got only the first of the " + frames
+                    + " pages or frames of the picture; it reads all pages of a PDF"));
         }
         var picture = decode(reader, 0, tags, warnings);
         var written = format.equals("jpeg") || format.equals("webp") ? "jpeg" : "png";
@@ -175,7 +185,7 @@ final class Pictures {
             throws IOException {
         reader.addIIOReadWarningListener((_, problem) -> {
             if (problem.matches("(?is).*(truncated|premature end).*")) {
-                warnings.accept("the picture is damaged, and a part of it is missing");
+                warnings.accept(Gaps.certain("the picture is damaged, and a part of it is missing"));
             }
         });
         int stretch = isTiff(reader) && hasTallPixels(tags) ? 2 : 1;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert;
 
+import io.claudeflow.swarm.documents.Gaps;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ final class RichText {
                 .replaceAll("\\\\(nest)?row(?![a-z])", "\\\\par");
         if (DELETED.matcher(source).find()) {
             warnings.accept(
-                    "the file has tracked changes, and the model may have got deleted text too; accept or reject them");
+                    Gaps.certain("the file has tracked changes, and the model may have got deleted text too; accept or reject them"));
         }
         // Tika takes all text before the first paragraph for a part of the header.
         Files.writeString(file,

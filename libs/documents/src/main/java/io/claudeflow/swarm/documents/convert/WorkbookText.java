@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.documents.convert;
 
 import io.claudeflow.swarm.documents.Conversion;
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.sheet.Sheet;
 import io.claudeflow.swarm.documents.sheet.Workbook;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class WorkbookText {
                     text.table(cells(sheet));
                     text.append(String.join("\n", sheet.notes()));
                 }
-                sheet.formulaWarnings().forEach(warnings);
+                sheet.formulaWarnings().stream().map(Gaps::possible).forEach(warnings);
                 if (!sheet.hiddenColumns().isEmpty()) {
                     warnings.changed(ReadingChange.HIDDEN_CELLS);
                 }

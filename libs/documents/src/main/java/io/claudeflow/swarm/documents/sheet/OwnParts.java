@@ -7,6 +7,8 @@ import java.util.stream.IntStream;
 /** What the swarm adds to a workbook in order to update it later. It is no content, so a reader leaves it out. */
 public final class OwnParts {
     public static final String RECORD_SHEET = "swarm record";
+    /** The name of each sheet with sources begins like this. */
+    public static final String SOURCES_SHEET = "Sources";
     /** The name of the sheet follows. */
     public static final String KEY_HEADING = "swarm key of ";
     public static final String CONFIRMATION_HEADING = "confirmed";

@@ -36,6 +36,7 @@ public final class Workbook implements Closeable {
     private final List<Tab> tabs = new ArrayList<>();
     private boolean datesFrom1904;
     private boolean calculatesOnLoad;
+    private boolean writtenBySwarm;
 
     /** A sheet, without its content. */
     public record Tab(String name, boolean hidden) {}
@@ -64,7 +65,9 @@ public final class Workbook implements Closeable {
                 datesFrom1904 |= isTrue(attributes.getValue("date1904"));
             } else if (name.equals("calcPr")) {
                 calculatesOnLoad = isTrue(attributes.getValue("fullCalcOnLoad"));
-            } else if (name.equals("sheet") && !OwnParts.RECORD_SHEET.equals(attributes.getValue("name"))) {
+            } else if (name.equals("sheet") && OwnParts.RECORD_SHEET.equals(attributes.getValue("name"))) {
+                writtenBySwarm = true;
+            } else if (name.equals("sheet")) {
                 tabs.add(new Tab(attributes.getValue("name"),
                         !Objects.requireNonNullElse(attributes.getValue("state"), "visible").equals("visible")));
             }
@@ -78,6 +81,11 @@ public final class Workbook implements Closeable {
     /** In the order of the workbook. */
     public List<Tab> tabs() {
         return List.copyOf(tabs);
+    }
+
+    /** Whether the swarm has written this sheet to say where the values of another one were found. */
+    public boolean isWrittenSources(Tab tab) {
+        return writtenBySwarm && tab.name().startsWith(OwnParts.SOURCES_SHEET);
     }
 
     /** It stops soon after the sheet has exceeded one of the limits. */

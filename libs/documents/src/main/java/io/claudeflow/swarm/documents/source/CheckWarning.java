@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.source;
 
+import io.claudeflow.swarm.documents.Gaps;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -7,7 +8,7 @@ import java.util.stream.Stream;
 
 /** The warning of an item that is to check. The agent writes it, and a table writes it anew after it has changed the item's marks. */
 public final class CheckWarning {
-    public static final String HEADING = "to check: ";
+    public static final String HEADING = Gaps.HEADING;
     private static final int NAMED_FIELDS = 5;
 
     private CheckWarning() {}

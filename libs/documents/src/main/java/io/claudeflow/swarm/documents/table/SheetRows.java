@@ -4,6 +4,7 @@ import io.claudeflow.swarm.documents.sheet.Sheet;
 import io.claudeflow.swarm.documents.sheet.Workbook;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -23,7 +24,7 @@ final class SheetRows {
     /**
      * Throws IllegalArgumentException with the cause.
      *
-     * @param name of the sheet, or its number from 1; null: the first visible one that is not empty
+     * @param name of the sheet, or its number from 1; null: the only visible one with rows
      */
     static TextColumns read(byte[] saved, @Nullable String name, int maxRows, Consumer<String> notices) {
         try {
@@ -44,9 +45,7 @@ final class SheetRows {
             throws IOException {
         var tabs = workbook.tabs();
         var names = tabs.stream().map(Workbook.Tab::name).collect(Collectors.joining(", "));
-        for (var tab : name == null
-                ? tabs.stream().filter(one -> !one.hidden()).toList()
-                : List.of(named(tabs, name, names))) {
+        for (var tab : name == null ? withRows(workbook, notices) : List.of(named(tabs, name, names))) {
             var sheet = workbook.readWithValues(tab, maxRows + TextColumns.SAMPLE_ROWS, MAX_CHARS);
             if (sheet.truncated() && sheet.rows().size() <= maxRows + TextColumns.SAMPLE_ROWS) {
                 throw new IllegalArgumentException(
@@ -54,14 +53,30 @@ final class SheetRows {
                                 + " MiB of text, and a sheet is read in one piece; save it as CSV, which swarm extract reads at any size");
             }
             if (!sheet.rows().isEmpty()) {
-                if (name == null && tabs.size() > 1) {
-                    notices.accept("only the sheet " + tab.name() + " is read; --sheet chooses among " + names);
-                }
                 return table(sheet, notices);
             }
         }
         throw new IllegalArgumentException(
                 (name == null ? "it is empty" : "the sheet " + name + " is empty") + "; its sheets are " + names);
+    }
+
+    /** Returns the one visible sheet that has a row below its first one, or else all visible sheets. To read one of several would lose rows. */
+    private static List<Workbook.Tab> withRows(Workbook workbook, Consumer<String> notices) throws IOException {
+        var filled = new ArrayList<Workbook.Tab>();
+        for (var tab : workbook.tabs().size() > 1 ? workbook.tabs() : List.<Workbook.Tab>of()) {
+            if (workbook.isWrittenSources(tab) || workbook.read(tab, 2, MAX_CHARS).rows().size() < 2) {
+                continue;
+            }
+            if (tab.hidden()) {
+                notices.accept("the hidden sheet " + tab.name() + " is not read; --sheet chooses it");
+            } else {
+                filled.add(tab);
+            }
+        }
+        InputTable.require(filled.size() < 2,
+                "several of its sheets have rows: " + filled.stream().map(Workbook.Tab::name).collect(Collectors.joining(", "))
+                        + "; choose one with --sheet NAME");
+        return filled.isEmpty() ? workbook.tabs().stream().filter(tab -> !tab.hidden()).toList() : filled;
     }
 
     private static Workbook.Tab named(List<Workbook.Tab> tabs, String name, String names) {

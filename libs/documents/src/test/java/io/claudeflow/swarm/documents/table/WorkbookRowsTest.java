@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -86,11 +87,29 @@ class WorkbookRowsTest {
                 read(saved, null).rows().stream().map(row -> row.replace('"', '\'')).toList());
         assertTrue(String.join("\n", notices)
                 .matches(
-                        "(?s)only the sheet Orders.*formula in E5.*hides or filters out 1.*line 1 is left out as a title: Orders"),
+                        "(?s)the hidden sheet Old is not read.*formula in E5.*hides or filters out 1.*line 1 is left out as a title: Orders"),
                 notices::toString);
         assertEquals(List.of("{\"old\":\"x\"}"), read(saved, "old").rows());
         assertEquals("--sheet is 'New', but its sheets are Old, Orders",
                 assertThrows(IllegalArgumentException.class, () -> read(saved, "New")).getMessage());
+    }
+
+    @Test
+    void theUserHasToChooseAmongSheetsWithRows() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var workbook = new XSSFWorkbook()) {
+            workbook.createSheet("Cover").createRow(0).createCell(0).setCellValue("Orders");
+            for (var month : List.of("May", "June")) {
+                var sheet = workbook.createSheet(month);
+                sheet.createRow(0).createCell(0).setCellValue("month");
+                sheet.createRow(1).createCell(0).setCellValue(month);
+            }
+            workbook.write(bytes);
+        }
+
+        assertEquals("several of its sheets have rows: May, June; choose one with --sheet NAME",
+                assertThrows(IllegalArgumentException.class, () -> read(bytes.toByteArray(), null)).getMessage());
+        assertEquals(List.of("{\"month\":\"June\"}"), read(bytes.toByteArray(), "June").rows());
     }
 
     @Test

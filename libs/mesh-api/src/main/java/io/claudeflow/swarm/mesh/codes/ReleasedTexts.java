@@ -39,6 +39,8 @@ public final class ReleasedTexts {
             TaskCodes.PULL_REQUEST_CONFLICTS, Pattern.compile("conflicts with its base"));
     private static final Pattern CUT_PROMPT = Pattern
             .compile("the model got \\d+ % of its prompt|the parameters and earlier results in the prompt are cut");
+    private static final Pattern UNREAD_ITEM = Pattern
+            .compile("^the model got (only text, because|\\d+ % of its prompt)|^the server has counted far fewer");
 
     private ReleasedTexts() {}
 
@@ -54,6 +56,11 @@ public final class ReleasedTexts {
 
     public static boolean saysWaitingForService(String progressMessage) {
         return progressMessage.startsWith(WAIT);
+    }
+
+    /** Whether a warning that an earlier release has kept with an answer says that the model did not get a part of its item. */
+    public static boolean saysItemWasNotRead(String keptWarning) {
+        return UNREAD_ITEM.matcher(keptWarning).find();
     }
 
     public static boolean saysAgentIsDraining(String rejection) {
