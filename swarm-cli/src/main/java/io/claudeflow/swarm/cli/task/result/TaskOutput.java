@@ -25,6 +25,7 @@ import io.claudeflow.swarm.cli.task.table.Sample;
 import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.cli.task.table.TableParts;
 import io.claudeflow.swarm.cli.task.table.TaskRuns;
+import io.claudeflow.swarm.cli.task.table.UnreadMarks;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.documents.table.CsvWriter;
@@ -206,7 +207,7 @@ public final class TaskOutput {
         }
         if (file != null && sample == null
                 && rows.stream()
-                        .anyMatch(row -> !row.path("phase").asText().equals("Completed")
+                        .anyMatch(row -> !row.path("phase").asText().equals("Completed") && !UnreadMarks.isCut(row)
                                 && !row.path("message").asText().contains(ResultFlaws.LIST_TOO_LONG))) {
             terminal.say(
                     "To repeat what has failed, and write the table again: " + withFile("retry", ended.name(), file)
@@ -235,7 +236,8 @@ public final class TaskOutput {
             EarlierVerdicts.warn(terminal, swarmTask);
         }
         table.summary().forEach(terminal::say);
-        return new Printed(ended, end.exitCode(), table);
+        boolean lacksAnswers = end.exitCode() == ExitCode.OK && rows.stream().anyMatch(UnreadMarks::isCut);
+        return new Printed(ended, lacksAnswers ? ExitCode.FAILED : end.exitCode(), table);
     }
 
     /** The task's name with the options that select its swarm, so that a hint can be copied. */

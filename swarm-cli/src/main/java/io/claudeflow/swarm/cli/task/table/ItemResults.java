@@ -91,6 +91,13 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
 
     static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories, Consumer<String> warnings)
             throws InterruptedException {
+        var results = completed(task, runs, memories, warnings);
+        UnreadMarks.add(runs, !results.schemas.isEmpty());
+        return results;
+    }
+
+    private static ItemResults completed(NamedTask task, List<JsonNode> runs, LazyMemory memories,
+            Consumer<String> warnings) throws InterruptedException {
         var resource = task.resource();
         if (TablePart.of(resource).isPresent()) {
             runs.forEach(ItemResults::nameBudgetOfTable);
