@@ -3,12 +3,14 @@ package io.claudeflow.swarm.cli.job;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.task.table.ResultTable;
+import io.claudeflow.swarm.documents.source.Lookup;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +28,8 @@ record ExtractFields(ObjectNode schema, List<String> lists) {
     /** A longer note, or one that begins as a sentence does, describes the field. */
     private static final Pattern DESCRIPTION = Pattern
             .compile("(?is)(\\S++\\s++){4}.*|(the|an?|whether|e\\.g\\.|i\\.e\\.),? \\S++ .*");
+    /** The model computes such a field, so it is not looked up. */
+    private static final Pattern DERIVED = Pattern.compile("(?i)derived(?:\\s+(" + TYPES + "))?");
     private static final String USE_PROMPT = "explain what a field means in --prompt";
 
     /** Throws Invalid. */
@@ -103,6 +107,10 @@ record ExtractFields(ObjectNode schema, List<String> lists) {
     }
 
     private static ObjectNode value(String name, String type) {
+        var derived = DERIVED.matcher(type);
+        if (derived.matches()) {
+            return value(name, Objects.requireNonNullElse(derived.group(1), "text")).put(Lookup.KEYWORD, false);
+        }
         return switch (type.toLowerCase(Locale.ROOT)) {
             case "text", "string" -> nullable("string");
             case "number" -> nullable("number");

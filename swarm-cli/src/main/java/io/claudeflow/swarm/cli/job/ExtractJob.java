@@ -37,7 +37,7 @@ public final class ExtractJob {
 
     @Parameters(arity = "1..*", paramLabel = "INPUT", description = "Folders, zip files, patterns and files (PDF, scans, office, mail, text) give a row for each document. One .csv, .tsv, .xlsx or .jsonl file gives one for each of its rows.")
     public List<String> inputs = List.of();
-    @Option(names = "--fields", paramLabel = "FIELDS", description = "The columns, as NAME or NAME:TYPE. Types: text (default), number, integer, boolean, date, or a choice such as paid|open. NAME[](FIELDS) is a list, with a row for each element. A missing value stays empty.")
+    @Option(names = "--fields", paramLabel = "FIELDS", description = "The columns, as NAME or NAME:TYPE. Types: text (default), number, integer, boolean, date, or a choice such as paid|open. A value that the model computes has a type such as 'derived number', and is not looked up. NAME[](FIELDS) is a list, with a row for each element. A missing value stays empty.")
     public @Nullable String fields;
     @Option(names = "--prompt", paramLabel = "TEXT", description = "A question or instructions for each item; - reads standard input.")
     public @Nullable String prompt;

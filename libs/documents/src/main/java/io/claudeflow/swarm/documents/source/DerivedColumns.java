@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the columns of a table whose values the model has derived and not copied, such as a label or a sum. A mark on each of their cells would hide
- * the few marks that matter. Nothing tells such a column from one in which the model is always wrong, so each gets a warning, and these keep their
- * marks: dates, which small models garble in every row, and all values of an item whose other values are mostly not found either.
+ * Finds the columns of a table that have labels which the model has derived and not copied, such as a period or a mood. A mark on each of their cells
+ * would hide the few marks that matter. Only texts that repeat count as labels. Numbers, dates and texts that differ keep their marks, because nothing
+ * tells them from those of a model that is always wrong. So do all values of an item whose other values are mostly not found either.
  */
 public final class DerivedColumns {
     private static final int MIN_VALUES = 10;
@@ -68,7 +68,7 @@ public final class DerivedColumns {
         }
         var groups = new ArrayList<>(take(cells, Cell::name, DerivedColumns::isDerived));
         groups.addAll(take(cells, Cell::path, column -> isDerived(column) || isConstant(column)));
-        var labels = take(cells, cell -> cell.item() + cell.name(), column -> isDerived(column) && isLabel(column));
+        var labels = take(cells, cell -> cell.item() + cell.name(), DerivedColumns::isDerived);
         var foundElsewhere = cells.stream()
                 .filter(cell -> !derived.contains(cell))
                 .collect(Collectors.groupingBy(Cell::item, Collectors.summingInt(
@@ -105,9 +105,7 @@ public final class DerivedColumns {
         var byItem = column.stream().collect(Collectors.groupingBy(Cell::item)).values();
         return column.size() >= MIN_VALUES && isNearlyAll(column, Cell::missing)
                 && isNearlyAll(byItem, cells -> 2 * cells.stream().filter(Cell::missing).count() >= cells.size())
-                && column.stream()
-                        .map(cell -> cell.terms().getFirst())
-                        .noneMatch(term -> term instanceof Term.Day || term instanceof Term.Minute);
+                && isLabel(column);
     }
 
     private static <T> boolean isNearlyAll(Collection<T> all, Predicate<T> test) {

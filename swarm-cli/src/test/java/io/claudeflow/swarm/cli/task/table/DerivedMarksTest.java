@@ -49,18 +49,18 @@ class DerivedMarksTest {
 
     @Test
     void aDerivedColumnGetsOneWarningButADoubtAndAWrongItemKeepTheirMarks() {
-        var runs = runs(20, at -> "{'payer': '%s', 'age': %d}".formatted(at == 3 ? "Nobody" : "Acme", 100 + at));
+        var runs = runs(20, at -> "{'payer': '%s', 'mood': '%s'}".formatted(at == 3 ? "Nobody" : "Acme", at < 9 ? "glad" : "angry"));
         RunMarks.change(runs.get(5),
-                sources -> ((ObjectNode) sources.at("/values/~1age")).put("doubt", "it is too high"));
+                sources -> ((ObjectNode) sources.at("/values/~1mood")).put("doubt", "it is too long"));
 
         assertEquals(
-                List.of("3.pdf to check: payer, age were not found in the document",
-                        "5.pdf to check: age: it is too high"),
+                List.of("3.pdf to check: payer, mood were not found in the document",
+                        "5.pdf to check: mood: it is too long"),
                 toCheck(runs));
-        assertLinesMatch(List.of("19 of the 20 values of age were not found, .*"), warnings);
-        var count = "to check: 20 of 20 files, such as file 0.pdf: age was not found in the document";
+        assertLinesMatch(List.of("19 of the 20 values of mood were not found, .*"), warnings);
+        var count = "to check: 20 of 20 files, such as file 0.pdf: mood was not found in the document";
         assertEquals(List.of(count), RowsToCheck.outdated(
-                List.of(count, "to check: 2 of 20 files, such as file 5.pdf: age: it is too high", "other"), runs));
+                List.of(count, "to check: 2 of 20 files, such as file 5.pdf: mood: it is too long", "other"), runs));
     }
 
     @Test
@@ -78,11 +78,13 @@ class DerivedMarksTest {
     }
 
     @Test
-    void fewValuesDatesAndMostlyWrongAnswersKeepTheirMarks() {
-        assertEquals(9, toCheck(runs(9, at -> "{'payer': 'Acme', 'age': " + (100 + at) + "}")).size());
+    void numbersDatesTextsThatDifferAndMostlyWrongAnswersKeepTheirMarks() {
+        assertEquals(12, toCheck(runs(12, at -> "{'payer': 'Acme', 'cents': " + (1000 + at) + "}")).size());
+        assertEquals(12, toCheck(runs(12, _ -> "{'payer': 'Acme', 'cents': '1700'}")).size());
+        assertEquals(12, toCheck(runs(12, at -> "{'payer': 'Acme', 'number': 'INV-" + at + "'}")).size());
         assertEquals(20, toCheck(runs(20, at -> "{'payer': 'Acme', 'due': '2512-12-" + (10 + at) + "'}")).size());
         assertEquals(20,
-                toCheck(runs(20, at -> "{'payer': 'Acme', 'net': 500" + at + ", 'total': 600" + at + "}")).size());
+                toCheck(runs(20, _ -> "{'payer': 'Acme', 'mood': 'glad', 'kind': 'offer'}")).size());
         assertEquals(List.of(), warnings);
     }
 }
