@@ -2,6 +2,7 @@ package io.claudeflow.swarm.benchmarks.documents;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.documents.DocumentReader;
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.source.DerivedColumns;
 import io.claudeflow.swarm.documents.source.Lookup;
@@ -24,9 +25,11 @@ import java.util.Set;
  * the same {@code table} are the rows of one table. The argument is a folder that keeps the text of each PDF.
  */
 final class LookUp {
-    /** @param marked the values that were not found and are in no derived column */
+    /** @param marked the values that were not found and are in no derived column, and the dates that have two readings */
     record Reply(Set<String> found, Set<String> marked, List<String> derived, List<MissingRows> rows, String several,
-            String repeated, boolean pictures) {}
+            String repeated, boolean pictures, List<String> gaps) {}
+
+    private record Text(List<Passage> pages, List<String> warnings) {}
 
     private record Row(DerivedColumns.Item item, Reply reply) {}
 
@@ -36,13 +39,16 @@ final class LookUp {
         for (var line = IO.readln(); line != null; line = IO.readln()) {
             var request = Json.read(line, JsonNode.class);
             var path = request.path("path").asText();
-            var pages = pages(path, Path.of(arguments[0]));
+            var text = text(path, Path.of(arguments[0]));
+            var pages = text.pages();
             var answer = request.path("answer");
             var schema = request.path("schema");
             var lookup = Lookup.inDocument(answer, schema, pages);
             var reply = new Reply(lookup.found().keySet(), new LinkedHashSet<>(lookup.missing()), new ArrayList<>(),
                     MissingRows.in(answer, schema, pages), SeveralDocuments.doubt(answer, schema, pages).orElse(""),
-                    RepeatedRows.doubt(answer, schema, pages).orElse(""), pages.stream().anyMatch(Passage::picture));
+                    RepeatedRows.doubt(answer, schema, pages).orElse(""), pages.stream().anyMatch(Passage::picture),
+                    text.warnings().stream().filter(warning -> Gaps.castsDoubt(warning, answer)).toList());
+            reply.marked().addAll(lookup.openDates());
             replies.add(reply);
             if (request.has("table") && !reply.pictures()) {
                 tables.computeIfAbsent(request.path("table").asText(), _ -> new ArrayList<>())
@@ -63,19 +69,20 @@ final class LookUp {
         }
     }
 
-    private static List<Passage> pages(String path, Path texts) throws IOException {
+    private static Text text(String path, Path texts) throws IOException {
         var file = FileVersion.of(Files.readAllBytes(Path.of(path)));
         var kept = texts.resolve(file.digest() + ".json");
         if (!Files.exists(kept)) {
-            try (var reader = new DocumentReader(() -> true, _ -> {})) {
+            var warnings = new ArrayList<String>();
+            try (var reader = new DocumentReader(() -> true, warnings::add)) {
                 // The known values come from an attachment, so it must not be searched.
                 Files.writeString(kept,
-                        Json.write(reader.passages(path, file, new DocumentReader.Options(false, false, 0))
+                        Json.write(new Text(reader.passages(path, file, new DocumentReader.Options(false, false, 0))
                                 .stream()
                                 .filter(passage -> passage.file().isEmpty())
-                                .toList()));
+                                .toList(), warnings)));
             }
         }
-        return List.of(Json.read(Files.readString(kept), Passage[].class));
+        return Json.read(Files.readString(kept), Text.class);
     }
 }

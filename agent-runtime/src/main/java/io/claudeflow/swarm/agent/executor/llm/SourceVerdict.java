@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import io.claudeflow.swarm.documents.source.CheckWarning;
+import io.claudeflow.swarm.documents.source.DateOrder;
 import io.claudeflow.swarm.documents.source.Lookup;
 import io.claudeflow.swarm.documents.source.Place;
 import io.claudeflow.swarm.kit.bus.Json;
@@ -34,6 +35,12 @@ record SourceVerdict(ItemSources sources, String warning) {
      * @param pictures whether the model may have read a value in a picture
      */
     static SourceVerdict of(Lookup lookup, String noun, boolean pictures) {
+        var openDates = new LinkedHashMap<String, String>();
+        lookup.openDates().forEach(pointer -> openDates.put(pointer, DateOrder.OPEN));
+        return withoutDoubts(lookup, noun, pictures).with(new Doubts(List.of(), openDates), noun);
+    }
+
+    private static SourceVerdict withoutDoubts(Lookup lookup, String noun, boolean pictures) {
         var values = new LinkedHashMap<String, ItemSources.Value>();
         lookup.found().forEach((pointer, place) -> values.put(pointer, value(place)));
         var missing = lookup.missing();
@@ -68,7 +75,7 @@ record SourceVerdict(ItemSources sources, String warning) {
         var values = new LinkedHashMap<>(sources.values());
         doubts.ofValues()
                 .forEach((pointer, doubt) -> values.put(pointer,
-                        new ItemSources.Value(false, null, null, null, null, null, null, null, shortened(doubt))));
+                        doubted(values.getOrDefault(pointer, ItemSources.Value.NOT_FOUND), doubt)));
         var doubted = new LinkedHashMap<String, String>();
         var missing = new ArrayList<String>();
         values.forEach((pointer, value) -> {
@@ -80,6 +87,13 @@ record SourceVerdict(ItemSources sources, String warning) {
         });
         return new SourceVerdict(new ItemSources(ItemSources.TO_CHECK, values, null, ofItem),
                 CheckWarning.of(ofItem, doubted, missing, noun));
+    }
+
+    /** A date with two readings keeps its place, because the table may settle the order. */
+    private static ItemSources.Value doubted(ItemSources.Value value, String doubt) {
+        var place = doubt.equals(DateOrder.OPEN) ? value : ItemSources.Value.NOT_FOUND;
+        return new ItemSources.Value(false, place.file(), place.page(), place.line(), place.column(), place.before(),
+                place.match(), place.after(), shortened(doubt));
     }
 
     private static String shortened(String doubt) {

@@ -31,10 +31,12 @@ final class DateSearch {
     private static final Pattern NAME_AND_DAY = pattern(NAME + GAP + DAY + "(?!\\d|[.,:]\\d{1,3}\\b)" + YEAR);
     private static final Pattern YEAR_AND_NAME = pattern(
             "(?<year>\\d{4})" + GAP + "(?:m\\. )?" + NAME + GAP + DAY + END + "(?!,? \\d{4})");
+    private static final Pattern NAME_AND_YEAR = pattern(NAME + GAP + "(?<year>(?:19|20)\\d\\d)" + END);
     private static final Pattern TIME = pattern(
             "\\D{1,8}([01]?\\d|2[0-3])[:h]([0-5]\\d)(?::\\d\\d)?(?:\\h?([ap])\\.?m\\b)?");
     private static final int MONTHS = 12;
     private static final int DAYS = 31;
+    private static final int LEAP_YEAR = 2000;
     private static final int YEAR_DIGITS = 4;
     private static final int MAX_NAME_AND_GAP = 24;
 
@@ -43,8 +45,8 @@ final class DateSearch {
     private final Set<String> dayFirst = new HashSet<>();
     private final Set<String> monthFirst = new HashSet<>();
     private final Set<Integer> wantedYears;
-    /** The wanted years that the file's complete dates have. A date without a year, as on a bank statement, may be in any of them. */
-    private final Set<Integer> years = new HashSet<>();
+    /** The file's complete dates. One that has two readings is in the first period with the day first, and in the second with the month first. */
+    private final List<DocumentPeriod> periods = List.of(new DocumentPeriod(), new DocumentPeriod());
 
     DateSearch(List<Section> file, Hits hits) {
         this.hits = hits;
@@ -95,17 +97,33 @@ final class DateSearch {
         var taken = new BitSet();
         scan(NUMERIC, section, date -> {
             if (!taken.get(date.start())) {
-                offerComplete(numeric(date), section, date, taken);
+                offerComplete(numeric(date), isOpen(date), section, date, taken);
             }
         });
         // Eight digits may just as well be a number, so they are not taken.
         scan(YEAR_FIRST, section, date -> dates(years(date.group(1)), Integer.parseInt(date.group(2)), date.group(3))
-                .forEach(day -> offer(day, section, date)));
+                .forEach(day -> {
+                    // Eight digits may be the number of an invoice.
+                    if (!date.group().chars().allMatch(Character::isDigit)) {
+                        periods.forEach(period -> period.add(day));
+                    }
+                    offer(day, false, section, date);
+                }));
         for (var pattern : List.of(DAY_AND_NAME, NAME_AND_DAY, YEAR_AND_NAME)) {
             scan(pattern, section, date -> {
                 var year = date.group("year");
                 if (year != null && !taken.get(date.start())) {
-                    offerComplete(named(date, years(year), mayBeWanted(year, date.group("day"))), section, date, taken);
+                    offerComplete(named(date, years(year), mayBeWanted(year, date.group("day"))), false, section, date, taken);
+                }
+            });
+        }
+        if (!wantedYears.isEmpty()) {
+            scan(NAME_AND_YEAR, section, month -> {
+                if (!taken.get(month.start("year"))) {
+                    MonthNames.of(month.group("name"), false)
+                            .stream()
+                            .map(number -> YearMonth.of(Integer.parseInt(month.group("year")), number).atEndOfMonth())
+                            .forEach(end -> periods.forEach(period -> period.add(end)));
                 }
             });
         }
@@ -114,7 +132,7 @@ final class DateSearch {
 
     /** Call it after {@link #findComplete} for all sections. */
     void findWithoutYear(Section section, BitSet taken) {
-        if (years.isEmpty()) {
+        if (wantedYears.isEmpty() || periods.getFirst().isEmpty()) {
             return;
         }
         scan(WITHOUT_YEAR, section, date -> {
@@ -125,16 +143,25 @@ final class DateSearch {
         scan(WITHOUT_YEAR, section, date -> {
             // "1/2" is more often the number of a page.
             if (date.group().length() > "1/2".length() && !taken.get(date.start())) {
-                ordered(date, years).forEach(day -> offer(day, section, date));
+                ordered(date, wantedYears).filter(this::fitsPeriod).forEach(day -> offer(day, isOpen(date), section, date));
             }
         });
         for (var pattern : List.of(DAY_AND_NAME, NAME_AND_DAY)) {
             scan(pattern, section, date -> {
                 if (!taken.get(date.start("name")) && !taken.get(date.start("day"))) {
-                    named(date, years, false).forEach(day -> offer(day, section, date));
+                    named(date, wantedYears, false).filter(this::fitsPeriod).forEach(day -> offer(day, false, section, date));
                 }
             });
         }
+    }
+
+    private boolean fitsPeriod(LocalDate day) {
+        return periods.stream().anyMatch(period -> period.fits(day));
+    }
+
+    /** Whether a date in digits has two readings. */
+    private boolean isOpen(Matcher date) {
+        return ordered(date, List.of(LEAP_YEAR)).distinct().count() > 1;
     }
 
     private boolean isWanted(int year) {
@@ -187,27 +214,32 @@ final class DateSearch {
                 .map(year -> LocalDate.of(year, month, day));
     }
 
-    private void offerComplete(Stream<LocalDate> readings, Section section, Matcher date, BitSet taken) {
+    private void offerComplete(Stream<LocalDate> readings, boolean open, Section section, Matcher date, BitSet taken) {
         readings.forEach(day -> {
             taken.set(date.start(), date.end());
+            if (open) {
+                periods.get(day.getDayOfMonth() == Integer.parseInt(date.group(1)) ? 0 : 1).add(day);
+            } else {
+                periods.forEach(period -> period.add(day));
+            }
             if (isWanted(day.getYear())) {
-                years.add(day.getYear());
-                offer(day, section, date);
+                offer(day, open, section, date);
             }
             hits.offer(new Term.Year(day.getYear()), section, date.start(), date.end());
         });
     }
 
-    private void offer(LocalDate day, Section section, Matcher date) {
-        hits.offer(new Term.Day(day), section, date.start(), date.end());
+    /** @param open whether the date has another reading */
+    private void offer(LocalDate day, boolean open, Section section, Matcher date) {
+        hits.offerDate(new Term.Day(day), open, section, date.start(), date.end());
         var time = TIME.matcher(section.text).region(date.end(), section.text.length());
         if (time.lookingAt()) {
             int hour = Integer.parseInt(time.group(1));
             if (time.group(3) != null) {
                 hour = hour % 12 + (time.group(3).equalsIgnoreCase("p") ? 12 : 0);
             }
-            hits.offer(new Term.Minute(day.atTime(hour, Integer.parseInt(time.group(2)))), section, date.start(),
-                    time.end());
+            hits.offerDate(new Term.Minute(day.atTime(hour, Integer.parseInt(time.group(2)))), open, section,
+                    date.start(), time.end());
         }
     }
 }

@@ -18,6 +18,8 @@ class Hits {
 
     private final Map<Term, Integer> room = new HashMap<>();
     private final Map<Term, NavigableMap<Long, Hit>> found = new HashMap<>();
+    /** For each date that was found, whether all its places have another reading. */
+    private final Map<Term, Boolean> openDates = new HashMap<>();
 
     record Hit(Section section, int line, int start, int end) {
         long position() {
@@ -53,6 +55,18 @@ class Hits {
             var hit = new Hit(section, section.line(start), start, end);
             found.computeIfAbsent(term, _ -> new TreeMap<>()).putIfAbsent(hit.position(), hit);
         }
+    }
+
+    /** @param open whether the place has another reading, with the day and the month exchanged */
+    void offerDate(Term term, boolean open, Section section, int start, int end) {
+        if (room.containsKey(term)) {
+            openDates.merge(term, open, Boolean::logicalAnd);
+        }
+        offer(term, section, start, end);
+    }
+
+    boolean isOpenDate(List<Term> terms) {
+        return terms.stream().anyMatch(term -> openDates.getOrDefault(term, false));
     }
 
     int count(List<Term> terms) {

@@ -19,9 +19,10 @@ import java.util.stream.Stream;
  * named by their JSON pointers, in the order of the answer.
  *
  * @param missing the values that were looked up and are not in the text
+ * @param openDates those of the found values that are only one of two readings of a date such as 06/10/2026
  * @param emptyAnswer whether the answer has nothing but nulls and blank strings
  */
-public record Lookup(Map<String, Place> found, List<String> missing, boolean emptyAnswer) {
+public record Lookup(Map<String, Place> found, List<String> missing, List<String> openDates, boolean emptyAnswer) {
     /** A part of a schema in which this keyword is false is not looked up. */
     public static final String KEYWORD = "x-source";
     private static final Pattern SHARED_DOMAIN = Pattern.compile("\\{([^{}@\\n]{1,300}+)}@([\\w.-]{1,100}+)");
@@ -70,7 +71,12 @@ public record Lookup(Map<String, Place> found, List<String> missing, boolean emp
                             hit -> found.put(value.pointer(), hit.section().place(hit.line(), hit.start(), hit.end())),
                             () -> missing.add(value.pointer()));
         }
-        return new Lookup(Collections.unmodifiableMap(found), List.copyOf(missing), AnswerValues.isEmpty(answer));
+        var openDates = values.stream()
+                .filter(value -> found.containsKey(value.pointer()) && hits.isOpenDate(value.terms()))
+                .map(AnswerValues.Value::pointer)
+                .toList();
+        return new Lookup(Collections.unmodifiableMap(found), List.copyOf(missing), openDates,
+                AnswerValues.isEmpty(answer));
     }
 
     static Hits search(List<AnswerValues.Value> values, List<Section> sections) {

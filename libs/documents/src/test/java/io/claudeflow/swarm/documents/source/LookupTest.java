@@ -67,6 +67,10 @@ class LookupTest {
             5 января 2024, 2024年3月4日, 20240506 | "2024-01-05", "2024-03-04", "2024-05-06" | "2024-04-03"
             Invoice 7  March 15, 2024 | "2024-03-15", 7 | "2015-03-07"
             Until 31 Jul 2023¶02/07  Shop¶25/07  Bar¶04 JUL  12.50 | "2023-07-02", "2023-07-04", 12.5 | "2023-02-07", "2024-07-02"
+            Statement of 15 Jan 2024¶14 DEC  Shop¶03 JAN  Bar | "2023-12-14", "2024-01-03" | "2024-12-14", "2023-01-03"
+            Statement for January 2024¶14 DEC  Shop | "2023-12-14" | "2024-12-14"
+            Dated 2023-12-20, due Jan 14 | "2024-01-14" | "2025-01-14"
+            1 Jan 2024 to 31 Dec 2024, printed 5 Jan 2025¶14 JAN¶20 DEC | "2024-01-14", "2024-12-20" | "2025-01-14", "2023-12-20"
             2024-03-04 at 2:30 pm | "2024-03-04T14:30:00Z", "2024-03-04T00:00:00" | "2024-03-04T02:30:00", "2024-02-30"
             MÜLLER & Söhne G.m.b.H., Hauptstraße | "Müller Söhne GmbH", "HAUPTSTRASSE" | "Müll", "Straße"
             DE89 3704 0044, INV/2023/0017 | "DE8937040044", "inv 2023-0017" | "DE893704004", "INV/2023", "INV/2023/017"
@@ -84,6 +88,23 @@ class LookupTest {
 
         assertEquals(json("[" + present + "]").size(), found.found().size(), text + " lacks " + found.missing());
         assertEquals(json("[" + absent + "]").size(), missing.missing().size(), text + " has " + missing.found());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            06/10/2026                   | true
+            06-10-26 14:30               | true
+            06/10 until 1 Nov 2026       | true
+            06/10/2026 to 25/10/2026     | false
+            06/10/2026 (6 October 2026)  | false
+            06.10.2026                   | false
+            2026-10-06                   | false
+            """)
+    void aDateIsOpenUntilItsDocumentShowsTheOrder(String text, boolean open) {
+        var lookup = lookUp("[\"2026-10-06\"]", text);
+
+        assertEquals(List.of(), lookup.missing());
+        assertEquals(open ? List.of("/0") : List.of(), lookup.openDates());
     }
 
     @Test
@@ -113,7 +134,7 @@ class LookupTest {
                         {"lines": [{"sum": 1, "kind": "goods", "price": 2}], "notes": ["late"], "paid": true, "currency": "EUR", "in": ["DEU", "CA", "Yes", "pcs", "NOT_FOUND"], "due": null, "summary": "%s"}"""
                         .formatted("x".repeat(101)));
 
-        assertEquals(new Lookup(Map.of(), List.of("/lines/0/price"), false),
+        assertEquals(new Lookup(Map.of(), List.of("/lines/0/price"), List.of(), false),
                 Lookup.inDocument(answer, schema, List.of()));
         assertTrue(lookUp("{\"a\": null, \"b\": [], \"c\": \" \"}", "text").emptyAnswer());
     }

@@ -72,11 +72,12 @@ final class CorrectedRun {
         values.properties()
                 .removeIf(old -> !answer.applied().containsKey(old.getKey()) && answer.covers(old.getKey()));
         answer.applied().forEach((pointer, applied) -> {
-            // A value that is confirmed keeps the place where it was found.
-            var facts = !applied.changed() && values.path(pointer).path("found").asBoolean()
+            // A value that is confirmed keeps the place where it was found. So does a date whose order a person has decided.
+            var old = values.path(pointer);
+            var facts = !applied.changed() && old.path("found").asBoolean() || DateMarks.isOpen(old)
                     ? values.withObjectProperty(pointer)
                     : values.putObject(pointer);
-            facts.put("found", true).put("confirmed", true);
+            facts.put("found", true).put("confirmed", true).remove("doubt");
             if (applied.changed()) {
                 facts.set("was", applied.was().isMissingNode() ? NullNode.getInstance() : applied.was());
             }

@@ -85,6 +85,7 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
             corrections.findContents();
         }
         corrections.apply(TaskCorrections.read(task, runs, memory, warnings));
+        DateMarks.settle(runs);
         DerivedMarks.remove(runs, warnings);
         return results;
     }

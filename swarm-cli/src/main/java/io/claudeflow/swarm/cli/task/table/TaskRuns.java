@@ -55,6 +55,7 @@ public final class TaskRuns {
             }
         }
         corrections.apply(TaskCorrections.read(task, runs, memory, terminal::warn));
+        DateMarks.settle(runs);
         DerivedMarks.remove(runs, terminal::warn);
         corrections.summary().forEach(terminal::say);
     }
