@@ -55,6 +55,7 @@ final class OfficeXml {
             BinaryWordLists.check(file, warnings);
         } else if (mediaSubtype.equals("vnd.ms-excel")) {
             BinarySheets.check(file, warnings);
+            BinarySheets.restoreDigits(file);
         } else if (isRewrittenArchive(mediaSubtype)) {
             try (var zip = FileSystems.newFileSystem(file)) {
                 rewriteParts(zip.getPath("/"), mediaSubtype, findings);
@@ -116,6 +117,7 @@ final class OfficeXml {
         }
         numbering.rewrite(xml);
         OpenDocumentXml.showForm(xml, warnings);
+        OpenDocumentXml.restoreDigits(xml);
         OpenDocumentXml.rewrite(xml);
         OpenDocumentXml.markHiddenText(xml, warnings);
         OpenDocumentXml.markHiddenCells(xml, warnings);

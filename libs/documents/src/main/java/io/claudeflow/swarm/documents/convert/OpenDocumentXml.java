@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert;
 
+import io.claudeflow.swarm.documents.sheet.ExactDigits;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,19 @@ final class OpenDocumentXml {
 
     static void removeDeletedText(Document xml) {
         OfficeXml.all(xml, "tracked-changes").forEach(OfficeXml::remove);
+    }
+
+    /** The text of a cell has its number as the format rounds it. */
+    static void restoreDigits(Document xml) {
+        for (var cell : OfficeXml.all(xml, "table-cell")) {
+            var type = OfficeXml.attribute(cell, "value-type");
+            var value = OfficeXml.attribute(cell, "value");
+            if (type.matches("float|currency|percentage") && value.matches("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?")) {
+                OfficeXml.child(cell, "p")
+                        .ifPresent(text -> text.setTextContent(ExactDigits.restore(text.getTextContent(),
+                                Double.parseDouble(value), type.equals("percentage"))));
+            }
+        }
     }
 
     static void repeatCells(Element parent) {

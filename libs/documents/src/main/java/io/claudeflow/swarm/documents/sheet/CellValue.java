@@ -27,6 +27,11 @@ public sealed interface CellValue {
         private static final Pattern LITERALS = Pattern
                 .compile("(?i)\"[^\"]*\"|[\\\\_*].|\\[(?![hms]+])[^]]*]|General");
         private static final Pattern DAY = Pattern.compile("(?i)[dy]|mmm");
+        private static final Pattern DATE_OR_TIME = Pattern.compile("(?i)[dyhms]");
+        private static final Pattern DAY_OF_MONTH = Pattern.compile("(?i)d");
+        /** Japanese formats write the year of an era as e. */
+        private static final Pattern YEAR = Pattern.compile("(?i)y|ge");
+        private static final Pattern PERCENT = Pattern.compile("%");
         private static final Pattern TIME_OR_CODE = Pattern.compile("(?i)[hms]|^[^#0.]*00|[#0]-[#0]");
 
         /** Reads a day in ISO 8601, which may have a time. The result is empty for other texts, and for days that Excel does not have. */
@@ -63,6 +68,21 @@ public sealed interface CellValue {
         /** Returns all digits. The result is empty if they mean little without the format, as for a time or the postal code 01067. */
         public Optional<String> digits() {
             return formatHas(DAY) || formatHas(TIME_OR_CODE) ? Optional.empty() : Optional.of(CellFormats.plain(value));
+        }
+
+        boolean isDateOrTime() {
+            return formatHas(DATE_OR_TIME);
+        }
+
+        boolean isPercentage() {
+            return formatHas(PERCENT);
+        }
+
+        /** Whether the format shows 14-Dec or Dec-23. The first of a month may stand for the whole month. */
+        boolean hidesPartOfDate() {
+            return formatHas(DAY_OF_MONTH)
+                    ? !formatHas(YEAR)
+                    : formatHas(YEAR) && date().filter(day -> !day.endsWith("-01")).isPresent();
         }
 
         private boolean formatHas(Pattern symbols) {

@@ -27,7 +27,7 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** Reads an .xlsx file as a stream, with its cells as Excel shows them. Its methods throw IOException if the file is damaged. */
+/** Reads an .xlsx file as a stream, with its cells as {@link ExactFormats} writes them. Its methods throw IOException if the file is damaged. */
 public final class Workbook implements Closeable {
     private final OPCPackage archive;
     private final XSSFReader reader;
@@ -105,7 +105,7 @@ public final class Workbook implements Closeable {
                 try (var content = sheets.next()) {
                     if (sheets.getSheetName().equals(tab.name())) {
                         cells.setContentHandler(new XSSFSheetXMLHandler(styles, sheets.getSheetComments(), strings,
-                                cells, new CellFormats(datesFrom1904), false));
+                                cells, new ExactFormats(datesFrom1904), false));
                         parse(content, cells);
                         return OwnParts.without(cells.sheet(texts(sheets.getShapes())));
                     }

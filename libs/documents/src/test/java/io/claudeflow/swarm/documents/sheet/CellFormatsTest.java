@@ -25,4 +25,28 @@ class CellFormatsTest {
     void numbersLookAsInExcel(double value, String format, String shown) {
         assertEquals(shown, new CellFormats(false).formatRawCellContents(value, 164, format));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            1234.56    | #,##0                  | 1234.56
+            1234.5     | "$"#,##0.00            | $1,234.50
+            1235       | #,##0                  | 1,235
+            -1234.5    | "$"#,##0_);("$"#,##0)  | ($1234.5)
+            -5         | 0;[Red]0               | -5
+            0.1234     | 0%                     | 12.34%
+            0.07       | 0.0%                   | 7.0%
+            1234567    | #,##0,"K"              | 1234567
+            1234567    | 0.00E+00               | 1234567
+            0.30000000000000004 | 0.00          | 0.30
+            12.25      | 0" m2"                 | 12.25 m2
+            17         | "INV-2024-"000         | INV-2024-017
+            5551234    | 000-0000               | 555-1234
+            45274      | d-mmm                  | 2023-12-14
+            45274      | mmm-yy                 | 2023-12-14
+            45261      | mmm-yy                 | Dec-23
+            0.5        | h:mm                   | 12:00
+            """)
+    void aReaderGetsWhatAFormatHides(double value, String format, String read) {
+        assertEquals(read, new ExactFormats(false).formatRawCellContents(value, 164, format));
+    }
 }
