@@ -111,6 +111,34 @@ abstract class ExtractScenarios {
     }
 
     @Test
+    void whateverWasNotReadHasARowThatIsFailedOrToCheckAlsoWithKeptAnswers() {
+        provider.model = _ -> "SAY {\"amount\": null, \"payer\": \"Marlow\"}";
+        terminal.ok("""
+                mkdir in; echo Marlow >in/plain.txt; touch in/download.pdf
+                printf '%s\\n' 'Subject: Marlow' 'Content-Type: multipart/mixed; boundary=b' '' --b '' Hello --b \\
+                  'Content-Type: application/pdf; name=bill.pdf' '' %PDF-1.7 --b-- >in/mail.eml
+                """);
+
+        for (var options : List.of("", "", "--no-sources")) {
+            terminal.exitsWith(1, "extract in -o t.csv " + options).says("1 of 3 rows is to check: in/mail.eml");
+            terminal.ok("cat t.csv")
+                    .says("in/download.pdf is empty", "to check: the model did not get 1 of the files inside it");
+        }
+        assertEquals(2, provider.served.size());
+    }
+
+    @Test
+    void aDateWithTwoReadingsIsToCheckUntilAPersonSettlesTheOrder() {
+        provider.model = _ -> "SAY {\"due\": \"2026-10-06\"}";
+        var extract = "swarm extract in --wait-timeout 5m --fields due:date --prompt \"$PWD\" --report r.json";
+        terminal.ok("mkdir in; for n in a b; do echo \"$n is due on 06/10/2026\" >in/$n.txt; done; " + extract)
+                .says("2 of 2 rows are to check");
+
+        terminal.ok("swarm task correct $(jq -r .task r.json) --item in/a.txt due=2026-10-06; " + extract)
+                .says("No row is to check");
+    }
+
+    @Test
     void splitGivesEachRecordARowAndALineThatIsNoRecordMarksNoLaterRun() {
         provider.model = turn -> turn.prompt().contains("[#1]")
                 ? "SAY {\"records\": [{\"amount\": 33.75, \"payer\": \"Marlow\"}], \"marksWithoutElement\": [2]}"
