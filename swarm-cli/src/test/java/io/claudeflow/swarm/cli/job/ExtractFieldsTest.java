@@ -33,6 +33,14 @@ class ExtractFieldsTest {
     }
 
     @Test
+    void aDerivedFieldIsNotLookedUp() {
+        var fields = ExtractFields.parse("age:derived integer, summary:derived, total:number").schema().path("properties");
+
+        assertEquals(List.of("integer false", "string false", "number "),
+                fields.valueStream().map(field -> field.at("/type/0").asText() + " " + field.path("x-source").asText()).toList());
+    }
+
+    @Test
     void aNameMayHaveANoteInParentheses() {
         var fields = ExtractFields.parse(
                 "Net (EUR):number, Tax(%), Weight [kg]:integer, Time (hh:mm), Net (EUR, 2030):text, Lines (all)[](Price (net) each:number), s:a (x)|b");
