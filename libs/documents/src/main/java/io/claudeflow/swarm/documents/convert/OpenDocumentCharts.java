@@ -23,7 +23,6 @@ import org.w3c.dom.Element;
 /** Puts the charts of an OpenDocument file into its text, at their places. Tika would mix their values with addresses of cells, anywhere in the text. */
 final class OpenDocumentCharts {
     private static final String XLINK = "http://www.w3.org/1999/xlink";
-    private static final String OFFICE = "urn:oasis:names:tc:opendocument:xmlns:office:1.0";
 
     private OpenDocumentCharts() {}
 
@@ -92,7 +91,7 @@ final class OpenDocumentCharts {
     }
 
     private static String value(Element cell, boolean date) {
-        var number = cell.getAttributeNS(OFFICE, "value");
+        var number = cell.getAttributeNS(OpenDocumentXml.OFFICE, "value");
         if (number.isEmpty()) {
             // A category with several levels has them in a list. The number of a date may be stored as text.
             var text = paragraphs(child(cell, "list").orElse(cell), " / ");

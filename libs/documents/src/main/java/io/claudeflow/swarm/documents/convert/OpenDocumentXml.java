@@ -14,6 +14,7 @@ import org.w3c.dom.Element;
 /** Rewrites the content of an OpenDocument file. See {@link OfficeXml}. */
 final class OpenDocumentXml {
     static final String TEXT = "urn:oasis:names:tc:opendocument:xmlns:text:1.0";
+    static final String OFFICE = "urn:oasis:names:tc:opendocument:xmlns:office:1.0";
     private static final String TABLE = "urn:oasis:names:tc:opendocument:xmlns:table:1.0";
 
     private OpenDocumentXml() {}
@@ -36,8 +37,8 @@ final class OpenDocumentXml {
     /** The text of a cell has its number as the format rounds it. */
     static void restoreDigits(Document xml) {
         for (var cell : OfficeXml.all(xml, "table-cell")) {
-            var type = OfficeXml.attribute(cell, "value-type");
-            var value = OfficeXml.attribute(cell, "value");
+            var type = cell.getAttributeNS(OFFICE, "value-type");
+            var value = cell.getAttributeNS(OFFICE, "value");
             if (type.matches("float|currency|percentage") && value.matches("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?")) {
                 OfficeXml.child(cell, "p")
                         .ifPresent(text -> text.setTextContent(ExactDigits.restore(text.getTextContent(),

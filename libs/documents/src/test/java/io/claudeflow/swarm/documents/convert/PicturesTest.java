@@ -120,7 +120,7 @@ class PicturesTest {
 
         assertEquals("image/jpeg 300x200",
                 prepare(HexFormat.of().parseHex(tagged.substring(0, tagged.length() - 400))));
-        assertEquals("the picture is damaged, and a part of it is missing", warnings.getFirst());
+        assertEquals("to check: the picture is damaged, and a part of it is missing", warnings.getFirst());
     }
 
     @Test
