@@ -1416,8 +1416,9 @@ spec:
                 type: string
               codes:
                 description: 'Stable codes for what the message and the warnings say:
-                  AgentsBusy, WaitingForService, KeyRefused, CheckLacksDependency
-                  or PullRequestConflicts. A later release may add others.'
+                  AgentsBusy, WaitingForService, KeyRefused, CheckLacksDependency,
+                  CheckLacksNetwork or PullRequestConflicts. A later release may add
+                  others.'
                 items:
                   type: string
                 type: array
