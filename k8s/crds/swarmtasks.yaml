@@ -1100,7 +1100,7 @@ spec:
                 type: object
               reuse:
                 description: A name under which the results of completed items are
-                  kept for 30 days. A later task with this name runs only the items
+                  kept for 100 days. A later task with this name runs only the items
                   that are new, have failed or differ.
                 maxLength: 63
                 minLength: 1

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,17 @@ class TaskDataIT {
                     gateway.send(parts[0], "/v1/memory/swarm.corrections" + parts[1], coder, "").statusCode(), request);
         }
         assertEquals("12", get(person, "swarm.corrections/ada/0").body());
+    }
+
+    @Test
+    void reusingAKeptResultRenewsItsExpiry() {
+        var person = gateway.tokens.ofUser();
+        assertEquals(201, put(person, "memory/swarm.reuse/monthly/a", "{}", "Swarm-TTL", "3600"));
+
+        assertEquals("{}", get(coder, "swarm.reuse/monthly/a").body());
+        Awaitility.await()
+                .until(() -> get(person, "swarm.reuse/monthly/a").headers().firstValueAsLong("Swarm-TTL").orElseThrow(),
+                        seconds -> seconds > Duration.ofDays(99).toSeconds());
     }
 
     @Test

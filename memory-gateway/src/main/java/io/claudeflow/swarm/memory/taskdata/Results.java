@@ -17,6 +17,7 @@ import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -39,7 +40,9 @@ public final class Results implements DataKind {
     /** Stands for the task of an agent of an older release, which does not name it. Such a value stays until it expires. */
     public static final String UNKNOWN_TASK = "-";
 
-    private static final Duration REUSE_RETENTION = Duration.ofDays(30);
+    /** It counts from the last use, and is enough for a quarterly run that is a week late. */
+    private static final Duration REUSE_RETENTION = Duration.ofDays(100);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofDays(1);
     private static final Change OWNERSHIP = new Change(_ -> new Value("application/octet-stream", new byte[0]), null,
             TaskData.RETENTION, null, TaskEntries.NO_AGENT, 0, null, null);
 
@@ -150,6 +153,17 @@ public final class Results implements DataKind {
                 TaskEntries.ACCOUNT, entries.now());
         return room.write(value.size(),
                 () -> entries.update(new EntryId(ItemSettings.REUSE_NAMESPACE, key), _ -> entry));
+    }
+
+    /** Renews the expiry of an item's result, which a step has just read. It writes at most once a day. */
+    public Future<Boolean> renewForReuse(EntryId id) {
+        var renewed = entries.now().plus(REUSE_RETENTION);
+        return entries.head(id)
+                .compose(found -> found.map(Listed::stored)
+                        .filter(stored -> stored.entry().expires() instanceof Instant expires
+                                && expires.isBefore(renewed.minus(RENEWAL_INTERVAL)))
+                        .map(stored -> entries.expire(id, stored.version(), renewed))
+                        .orElseGet(() -> Future.succeededFuture(false)));
     }
 
     /** Whether the memory has the long result with this SHA-256. */

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code swarm extract}. */
 @Command(name = "extract", sortOptions = false, customSynopsis = "swarm extract INPUT… --fields FIELDS [OPTIONS]", description = {
     "Turn documents, or the rows of a table, into a table of answers.",
-    "Answers are kept for 30 days, so the same command again pays only for what is new or has failed.", "",
+    "Answers are kept for 100 days, so the same command again pays only for what is new or has failed.", "",
     "  swarm extract invoices/ --fields 'payer, amount:number, due:date' --output invoices.xlsx",
     "  swarm extract 'scans/**/*.pdf' --fields 'status:paid|open, lines[](part, amount:number)'",
     "  swarm extract reviews.csv --fields 'happy:boolean' --prompt 'Is this customer happy?'"}, exitCodeList = {

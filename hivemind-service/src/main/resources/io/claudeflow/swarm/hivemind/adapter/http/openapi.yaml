@@ -1464,7 +1464,7 @@ components:
           title: Retries
           additionalProperties: false
         reuse:
-          description: "A name under which the results of completed items are kept for 30 days. A later task with this name runs only the items that are new, have failed or differ."
+          description: "A name under which the results of completed items are kept for 100 days. A later task with this name runs only the items that are new, have failed or differ."
           maxLength: 63
           minLength: 1
           pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"

@@ -194,7 +194,7 @@ public final class MemoryApi {
             TaskDataRequests.refuseWrite(caller, namespace);
         }
         return switch (operation(routing)) {
-            case GET -> entries.read(request, caller, EntryPath.of(path), true);
+            case GET -> get(entries, request, caller, EntryPath.of(path));
             case HEAD -> entries.read(request, caller, EntryPath.of(path), false);
             case PUT -> put(entries, request, caller, EntryPath.of(path));
             case PATCH -> entries.write(request, caller, EntryPath.of(path), Edits::merge);
@@ -207,6 +207,13 @@ public final class MemoryApi {
             case WATCH -> watch(routing, caller, EntryPath.namespace(path));
             case KNOWLEDGE, ARTIFACT, LOG, TEXT, OTHER -> throw unknown(request, path);
         };
+    }
+
+    private Future<Void> get(EntryRequests entries, HttpServerRequest request, Caller caller, EntryId id) {
+        var answered = entries.read(request, caller, id, true);
+        return TaskDataRequests.isReuse(caller, id)
+                ? answered.compose(_ -> store.call(() -> taskData.renewResult(id)))
+                : answered;
     }
 
     private Future<Void> put(EntryRequests entries, HttpServerRequest request, Caller caller, EntryId id) {

@@ -82,6 +82,16 @@ public final class TaskDataRequests {
         return results.put(caller, taskUid, id, EntryHeaders.change(others, _ -> value));
     }
 
+    /** Whether the read is that of a step which reuses the result of an item. */
+    static boolean isReuse(Caller caller, EntryId id) {
+        return caller instanceof Caller.Agent && id.namespace().equals(ItemSettings.REUSE_NAMESPACE);
+    }
+
+    /** It never fails, because the step has its result, and the next use tries again. */
+    Future<Void> renewResult(EntryId id) {
+        return results.renewForReuse(id).<Void>mapEmpty().otherwiseEmpty();
+    }
+
     Future<HttpReply> putText(RoutingContext routing, Caller caller, Buffer body) {
         var taskUid = String.valueOf(routing.pathParam("task"));
         var content = String.valueOf(routing.pathParam("content"));

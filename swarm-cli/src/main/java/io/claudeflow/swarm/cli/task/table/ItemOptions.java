@@ -77,7 +77,7 @@ public final class ItemOptions {
     @Option(names = "--sample", paramLabel = "N", description = "Run only N items, wait for them, print their rows, and project the tokens and the cost of all.")
     public @Nullable Integer sample;
 
-    @Option(names = "--reuse", paramLabel = "NAME", description = "Keep the items' results under this name for 30 days, and run only the items that are new, changed or have failed.")
+    @Option(names = "--reuse", paramLabel = "NAME", description = "Keep the items' results under this name for 100 days, and run only the items that are new, changed or have failed.")
     public @Nullable String reuse;
 
     /** The documents or rows that {@code swarm extract} has read for this task. */

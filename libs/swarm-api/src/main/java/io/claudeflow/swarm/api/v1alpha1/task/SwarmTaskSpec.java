@@ -174,7 +174,7 @@ public record SwarmTaskSpec(
         @Size(max = 64) List<@Size(min = 1, max = 253) String> preferredSpecialization,
         @JsonPropertyDescription("What the items of its subtasks stand for.") //
         @Nullable EachSpec each,
-        @JsonPropertyDescription("A name under which the results of completed items are kept for 30 days. A later task with this name runs only the items that are new, have failed or differ.") //
+        @JsonPropertyDescription("A name under which the results of completed items are kept for 100 days. A later task with this name runs only the items that are new, have failed or differ.") //
         @Size(min = 1, max = 63) @Pattern("^[A-Za-z0-9][A-Za-z0-9._-]*$") @Nullable String reuse,
         @JsonPropertyDescription("Makes this a template, which creates one task for each repository, with that repository as its input.") //
         @Nullable RepositoriesSpec repositories,
