@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.workspace;
 import io.claudeflow.swarm.agent.artifact.ArchiveClient;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.documents.DocumentKind;
+import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.documents.EarlierReading;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -23,6 +24,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -59,7 +61,8 @@ public final class ItemRun {
     private List<String> sameContent = List.of();
     private @Nullable PristineFolder pristine;
     private @Nullable List<String> keptDoubts;
-    private List<String> readingDoubts = List.of();
+    private final List<String> readingDoubts = new ArrayList<>();
+    private @Nullable DocumentReader documents;
 
     ItemRun(Assign assign, InputSources sources, ArchiveClient memory, RunOutput output) {
         this.assign = assign;
@@ -73,6 +76,11 @@ public final class ItemRun {
     /** Names the model that the task has selected in place of the agent's own. Call it before the step starts. */
     public void answeredBy(AgentModel selected) {
         model = ItemCache.AnsweringModel.of(selected);
+    }
+
+    /** Names the reader from which a model will get the item's document. Call it before the step looks for a kept result. */
+    public void readBy(DocumentReader reader) {
+        documents = reader;
     }
 
     /** A task may also set the variable ITEM itself. */
@@ -173,36 +181,80 @@ public final class ItemRun {
                         .hex(Json.write(Stream.concat(Stream.of(identity), question.stream()).toList()) + form))
                 .toList();
         var document = documentWithNewReading();
-        var currentKeys = document == null ? keys : keys.stream().map(key -> Sha256.hex(key + " as it looks")).toList();
-        // Under a key of its own, a new result can be told from one that release 0.5.0 has kept.
         var changed = documentWithChangedReading();
-        var newKeys = changed == null
-                ? currentKeys
-                : currentKeys.stream().map(key -> Sha256.hex(key + " as it is shown")).toList();
-        var recent = changed == null || assign.getFresh()
-                ? Optional.<ItemSettings.Kept>empty()
-                : findFirst(newKeys, values);
-        var kept = recent.isPresent() || assign.getFresh() ? recent : findFirst(currentKeys, values);
-        if (kept.isEmpty() && document != null && !assign.getFresh()) {
-            var name = fileName();
-            kept = findFirst(keys, values)
+        // Under a key of its own, the result of each release can be told from that of the release before it.
+        var keysOf050 = document == null ? keys : derived(keys, " as it looks");
+        var keysOf060 = changed == null ? keysOf050 : derived(keysOf050, " as it is shown");
+        var text = textDigest();
+        var ownKeys = text.isEmpty() ? keysOf060 : derived(keysOf060, " with the text " + text);
+        var kept = assign.getFresh() ? Optional.<ItemSettings.Kept>empty() : findFirst(ownKeys, values);
+        if (kept.isEmpty() && !assign.getFresh()) {
+            kept = text.isEmpty() ? kept : findFirst(keysOf060, values);
+            if (kept.isEmpty()) {
+                kept = findBefore060(keys, keysOf050, document, changed, values);
+            }
+            if (kept.isPresent() && !text.isEmpty()) {
+                EarlierReading.warningIfMisread(fileName(), Objects.requireNonNull(ownFile), readingOptions(),
+                        kept.get().warnings(), memory::wanted).ifPresent(readingDoubts::add);
+                if (readingDoubts.isEmpty()) {
+                    // It holds for today's text, and is kept for that text from now on.
+                    output.keepForReuse(ownKeys.getFirst());
+                }
+            }
+        }
+        if (kept.isEmpty()) {
+            output.keepForReuse(ownKeys.getFirst());
+            return Optional.empty();
+        }
+        kept.get().warnings().forEach(output::warn);
+        output.reused();
+        keptDoubts = kept.get().doubts();
+        return Optional.of(kept.get().result());
+    }
+
+    private static List<String> derived(List<String> keys, String suffix) {
+        return keys.stream().map(key -> Sha256.hex(key + suffix)).toList();
+    }
+
+    /**
+     * Looks for a result of release 0.5.0 or 0.4.0, if that has another key than a later one.
+     *
+     * @param document see {@link #documentWithNewReading}
+     * @param changed see {@link #documentWithChangedReading}
+     */
+    private Optional<ItemSettings.Kept> findBefore060(List<String> keysOf040, List<String> keysOf050,
+            @Nullable FileVersion document, @Nullable FileVersion changed, Map<String, String> values)
+            throws IOException {
+        var name = fileName();
+        var kept = changed == null ? Optional.<ItemSettings.Kept>empty() : findFirst(keysOf050, values);
+        if (kept.isEmpty() && document != null) {
+            kept = findFirst(keysOf040, values)
                     .flatMap(old -> EarlierReading.warningsIfUnchanged(name, document, memory::wanted)
                             .map(warnings -> new ItemSettings.Kept(old.result(),
                                     Stream.concat(old.warnings().stream(), warnings.stream()).toList())));
         }
-        if (kept.isEmpty()) {
-            output.keepForReuse(newKeys.getFirst());
-            return Optional.empty();
+        if (kept.isPresent() && changed != null) {
+            EarlierReading.warningIfChanged(name, changed, model.context(), memory::wanted)
+                    .ifPresent(readingDoubts::add);
         }
-        kept.get().warnings().forEach(output::warn);
-        if (changed != null && recent.isEmpty()) {
-            readingDoubts = EarlierReading.warningIfChanged(fileName(), changed, model.context(), memory::wanted)
-                    .stream()
-                    .toList();
+        return kept;
+    }
+
+    /** A result holds only for the text that its model got, so a release that reads a document differently asks again. Empty: the step reads no text. */
+    private String textDigest() throws IOException {
+        if (documents == null || ownFile == null || assign.getLlm().getToolsList().contains(LlmSettings.SHELL)) {
+            return "";
         }
-        output.reused();
-        keptDoubts = kept.get().doubts();
-        return Optional.of(kept.get().result());
+        try {
+            return documents.textDigest(fileName(), ownFile, readingOptions());
+        } catch (IOException unreadable) {
+            // Without a kept result, the step reports the cause when it builds its prompt.
+            return "unreadable";
+        }
+    }
+
+    private DocumentReader.Options readingOptions() {
+        return new DocumentReader.Options(model.takesPdf(), Boolean.TRUE.equals(settings.each().raw()), 0);
     }
 
     /** Why the result that the step has reused is to check, if an earlier release has read its document differently. */

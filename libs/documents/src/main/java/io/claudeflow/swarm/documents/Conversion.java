@@ -25,6 +25,8 @@ public final class Conversion {
         UNCHANGED_SECTIONS,
         /** The same as {@link #SECTIONS}, but its warnings say how release 0.5.0 has read the file differently. */
         CHANGED_SECTIONS,
+        /** The same as {@link #SECTIONS}, but its warnings say how release 0.6.0 has misread the file. */
+        MISREAD_SECTIONS,
         /** Checks a PDF, counts its pages, and removes an encryption that needs no password. */
         PDF_CHECK,
         /** Renders pages of a PDF or a TIFF file. The reply has a section for each, whose source is the picture. */

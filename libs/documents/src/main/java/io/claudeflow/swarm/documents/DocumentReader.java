@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents;
 
+import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.Closeable;
 import java.io.IOException;
@@ -96,7 +97,34 @@ public final class DocumentReader implements Closeable {
         return passages;
     }
 
-    private static boolean isPlain(DocumentKind kind, FileVersion file, Options options) throws IOException {
+    /**
+     * Returns the SHA-256 of the text that a model gets of a file, apart from the width of its blanks. Empty: the model gets the file's own bytes. It
+     * holds no memory afterwards.
+     */
+    public String textDigest(String name, FileVersion file, Options options) throws IOException {
+        var kind = DocumentKind.of(name, file);
+        if (kind == DocumentKind.PICTURE || kind == DocumentKind.PDF && options.takesPdf()) {
+            return "";
+        }
+        try {
+            String text;
+            if (isPlain(kind, file, options)) {
+                text = plainText(name, file, options);
+                if (Sha256.hex(text).equals(file.digest())) {
+                    return "";
+                }
+            } else {
+                var result = convert(Conversion.Job.SECTIONS, name, file);
+                reserveOnce(result.textBytes());
+                text = result.pages().stream().map(Document.Page::text).collect(Collectors.joining());
+            }
+            return Sha256.hex(text.replaceAll("\\s+", " "));
+        } finally {
+            release();
+        }
+    }
+
+    static boolean isPlain(DocumentKind kind, FileVersion file, Options options) throws IOException {
         return options.raw()
                 ? kind == DocumentKind.PLAIN || kind == DocumentKind.MARKUP
                 : kind == DocumentKind.PLAIN && !EncodedFile.mayBeIn(file);

@@ -1,7 +1,10 @@
 package io.claudeflow.swarm.documents;
 
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,9 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares what a model gets of a file with what earlier releases have given it. An answer of release 0.4.0 holds only if that is the same. An answer
- * of release 0.5.0 is always reused, and is to check if it is not. Blocks.
+ * of release 0.5.0 or 0.6.0 is always reused, and is to check if it is not. Blocks.
  */
 public final class EarlierReading {
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    /** Release 0.6.0 has kept this warning with an answer. */
+    private static final String READ_AS_WINDOWS = "was read as Windows-1252";
+    private static final String GARBLED = "got text that was read in a wrong encoding";
+
     private EarlierReading() {}
 
     /** Whether some files of this type are read differently today. It needs no parser. */
@@ -81,12 +89,53 @@ public final class EarlierReading {
                     .sum() > context) {
                 effects.add("may not have got the beginning, if its server cuts long prompts as Ollama does");
             }
-            return effects.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("this answer was kept by an earlier release, in which the model "
-                            + String.join(", and ", effects) + "; swarm task retry --item pays for a new one");
+            return warning(effects);
         } catch (IOException unreadable) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Returns the warning for an answer whose key has no {@link DocumentReader#textDigest}, although the file has one today. Empty: release 0.6.0 has
+     * given the model the same text.
+     *
+     * @param keptWarnings those of that answer
+     */
+    public static Optional<String> warningIfMisread(String name, FileVersion file, DocumentReader.Options options,
+            List<String> keptWarnings, BooleanSupplier wanted) {
+        boolean wasWindows = keptWarnings.stream().anyMatch(warning -> warning.contains(READ_AS_WINDOWS));
+        try {
+            if (DocumentReader.isPlain(DocumentKind.of(name, file), file, options)) {
+                var text = PlainText.read(name, file);
+                return warning(text.equals(unicodeOrWindows(file.bytes())) ? List.of() : List.of(GARBLED));
+            }
+            try (var result = Converted.of(new Conversion.Request(Conversion.Job.MISREAD_SECTIONS, name, List.of()),
+                    file, wanted)) {
+                var effects = new ArrayList<>(result.reply().warnings());
+                if (wasWindows && result.passages()
+                        .stream()
+                        .anyMatch(passage -> !WINDOWS.newEncoder().canEncode(passage.text()))) {
+                    effects.add(GARBLED);
+                }
+                return warning(effects);
+            }
+        } catch (IOException unreadable) {
+            return warning(List.of("got a file that cannot be read today"));
+        }
+    }
+
+    private static String unicodeOrWindows(byte[] saved) {
+        try {
+            return TextDecoder.read(saved);
+        } catch (SwarmException notUnicode) {
+            return new String(saved, WINDOWS);
+        }
+    }
+
+    private static Optional<String> warning(List<String> effects) {
+        return effects.isEmpty()
+                ? Optional.empty()
+                : Optional.of("this answer was kept by an earlier release, in which the model "
+                        + String.join(", and ", effects) + "; swarm task retry --item pays for a new one");
     }
 }

@@ -117,6 +117,7 @@ final class LlmRun implements StepRun {
             var sources = new StepSources(files, documents, Boolean.TRUE.equals(parts.model().takesPdf()),
                     listener.output());
             var lists = new StepLists(step.work(), sources);
+            files.items().readBy(documents);
             var reused = Reuse.outcome(request);
             if (reused.isPresent()) {
                 sources.lookUp(reused.get().value(), step.work().getAnswer(),

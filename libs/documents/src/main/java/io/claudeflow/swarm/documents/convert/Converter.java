@@ -41,6 +41,13 @@ final class Converter {
                                 content.changes().stream().map(change -> change.effect).toList());
                     }
                 }
+                case MISREAD_SECTIONS -> {
+                    try (var sections = new SectionWriter(output)) {
+                        var misreadings = new Misreadings();
+                        var _ = new ItemContent(folder, sections, misreadings).read(request.name(), input);
+                        yield Conversion.Reply.of("", sections.sections(), misreadings.effects());
+                    }
+                }
                 case PDF_CHECK -> Conversion.Reply.of(Document.PDF, PdfFiles.prepare(input, output), warnings);
                 case PDF_PAGES -> {
                     PdfFiles.copyPages(input, request.pages().getFirst(), request.pages().getLast() + 1, output);
