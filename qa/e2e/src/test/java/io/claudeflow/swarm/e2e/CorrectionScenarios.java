@@ -151,6 +151,18 @@ abstract class CorrectionScenarios {
         job.ok("as kim swarm knowledge corrections").says("has no corrections");
     }
 
+    @Tag("thorough")
+    @Test
+    void anEditedLineItemOfAWorkbookIsStored() throws IOException {
+        var job = terminal.with("lines() { as max swarm extract a.txt --fields 'lines[](part, price:number)' \"$@\"; }");
+        provider.model = _ -> answer("tea", 1, "tea", 2);
+        job.ok("join max; echo 'tea 1, tea 3' > a.txt; lines --output t.xlsx");
+        type(2, "lines.price", Value.of(3));
+
+        job.ok("lines --output t.xlsx").says("Stored from the workbook: 1 corrected value");
+        job.ok("lines").says("tea,1,", "tea,3,");
+    }
+
     private void type(int row, String heading, Value value) throws IOException {
         new WorkbookEditor(files.folder().resolve("t.xlsx")).type(row, heading, value);
     }

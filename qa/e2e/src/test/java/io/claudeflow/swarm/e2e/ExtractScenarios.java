@@ -3,6 +3,8 @@ package io.claudeflow.swarm.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -41,12 +43,13 @@ abstract class ExtractScenarios {
     }
 
     @Test
-    void aDuplicateIsPaidForOnceAndNamesTheOtherFile() {
+    void aDuplicateIsPaidForOnceAndIsToCheck() {
         terminal.ok(
                 "mkdir in; invoice 11 >in/b.txt; cp in/b.txt 'in/b (1).txt'; invoice 12 >in/c.txt; extract in >out.csv 2>err; cat err")
-                .says("cost nothing: in/b (1).txt (as in/b.txt)");
+                .says("cost nothing: in/b (1).txt (as in/b.txt)", "1 of 3 rows is to check")
+                .doesNotSay("To redo one");
         assertEquals(List.of("item,phase,amount,payer,error,warning",
-                "in/b (1).txt,Completed,11,Zoë,,the file has the same content as in/b.txt",
+                "in/b (1).txt,Completed,11,Zoë,,to check: the file has the same content as in/b.txt",
                 "in/b.txt,Completed,11,Zoë,,",
                 "in/c.txt,Completed,12,Zoë,,"), terminal.stdout("cat out.csv").lines());
         assertEquals(2, provider.served.size());
@@ -55,6 +58,26 @@ abstract class ExtractScenarios {
                 .says("The table with 3 rows");
         terminal.ok("mv in/c.txt in/renamed.txt; cp in/b.txt in/a; extract in").says("2 reused, 0 run");
         assertEquals(3, provider.served.size(), "only the retry is paid for");
+    }
+
+    @Tag("thorough")
+    @Test
+    void aWorkbookKeepsAValueUntilARetryAndTheRowOfLastMonthsFile() throws IOException {
+        var workbook = new WorkbookEditor(Path.of(terminal.value("pwd"), "t.xlsx"));
+        provider.model = _ -> "SAY {\"amount\": 238, \"payer\": \"Zoë\"}";
+        terminal.ok("mkdir in; invoice '238 or 200' >in/a.txt; extract in -o t.xlsx");
+
+        // No answer is kept for other fields.
+        provider.model = _ -> "SAY {\"amount\": 200, \"payer\": \"Zoë\", \"note\": null}";
+        var again = "swarm extract in --fields 'amount:number, payer, note' --prompt \"$PWD\" -o t.xlsx";
+        terminal.ok(again + " 2>err; cat err").says("cells keep their values").doesNotSay("No row is to check");
+        assertEquals("238", workbook.cell(1, "amount"));
+        terminal.ok("swarm task retry $(sed -n 's/^task: //p' err) --item in/a.txt --output t.xlsx")
+                .says("their notes have the earlier ones: C2");
+
+        provider.model = _ -> "SAY {\"amount\": 77, \"payer\": \"Zoë\", \"note\": null}";
+        terminal.ok("invoice 77 >in/a.txt; " + again).says("other files with the same names");
+        assertEquals(List.of("200", "77"), List.of(workbook.cell(1, "amount"), workbook.cell(2, "amount")));
     }
 
     @Tag("thorough")

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class Book implements Closeable {
     /** Those for warnings, confirmations and keys. */
     private static final int OWN_COLUMNS = 3;
+    private static final Set<Tally.Event> TO_CHECK = Set.of(Tally.Event.OUTDATED, Tally.Event.FAILED,
+            Tally.Event.DIFFERS, Tally.Event.OMITTED, Tally.Event.REPEATED);
 
     private final XlsxFile file;
     private final Written written;
@@ -50,7 +52,8 @@ public final class Book implements Closeable {
      * @param withdrawn the person has removed the x from its row
      * @param place its sheet and its address, for messages
      */
-    public record Edit(Subject subject, String path, Value value, boolean changed, boolean withdrawn, String place) {}
+    public record Edit(String item, Subject subject, String path, Value value, boolean changed, boolean withdrawn,
+            String place) {}
 
     private Book(XlsxFile file, Written written) {
         this.file = file;
@@ -107,6 +110,7 @@ public final class Book implements Closeable {
         var cells = sheet.grid().row(index);
         boolean confirms = sheet.isConfirmed(at) && (confirmsAgain || !row.confirmed());
         boolean withdraws = sheet.isWithdrawn(at);
+        var item = sheet.item(at);
         for (int column = 0; column < sheet.written().columns().size(); column++) {
             var own = sheet.written().columns().get(column);
             int place = sheet.columnPlace(column);
@@ -119,8 +123,7 @@ public final class Book implements Closeable {
             // An error, a formula without a result, a cut text and the rest of merged cells are no values.
             if (offered && value.kind() != Value.Kind.ERROR && value.text().length() < Canvas.MAX_CELL_CHARS - 1
                     && !(value.isEmpty() && (cells.hasFormula(place) || sheet.grid().isMerged(index, place)))) {
-                edits.add(new Edit(row.subject(), own.path(),
-                        dated(typed == null ? row.value(column) : value, cells.style(place)),
+                edits.add(new Edit(item, row.subject(), own.path(), dated(value, cells.style(place)),
                         changed, withdraws && !changed, sheet.grid().name() + "!" + Grid.address(index, place)));
             }
         }
@@ -136,11 +139,12 @@ public final class Book implements Closeable {
                 if (index < 0 || !contents.contains(subject.content())) {
                     continue;
                 }
+                var item = sheet.item(at);
                 for (int column = 0; column < sheet.written().columns().size(); column++) {
                     var own = sheet.written().columns().get(column);
                     int place = sheet.columnPlace(column);
                     if (place >= 0 && own.isConfirmable()) {
-                        cells.add(new Edit(subject, own.path(), sheet.grid().row(index).value(place), false, false,
+                        cells.add(new Edit(item, subject, own.path(), sheet.grid().row(index).value(place), false, false,
                                 sheet.grid().name() + "!" + Grid.address(index, place)));
                     }
                 }
@@ -171,7 +175,7 @@ public final class Book implements Closeable {
                     "Excel takes at most 1,048,575 rows and 16,384 columns, so this table needs a .csv or .jsonl file");
         }
         requireSameRows(drafts.getFirst());
-        var owners = new Owners(written, drafts.getFirst());
+        var owners = new Owners(written, drafts.getFirst(), store);
         var sources = new ArrayList<Draft>();
         for (var draft : drafts) {
             var tab = SourcesSheet.tab(draft, updated.isEmpty());
@@ -206,7 +210,7 @@ public final class Book implements Closeable {
             var now = Written.listOf(draft.columns());
             boolean differ = before.isEmpty() || now.isEmpty()
                     ? hasWhole(first.columns(), now) || hasWhole(draft.columns(), before)
-                            || first.columns().stream().anyMatch(column -> isMoved(column, draft))
+                            || hasMovedColumn(first.columns(), draft.columns())
                     : !before.equals(now);
             if (differ) {
                 throw new NotUpdatableException("its rows come from another choice of --explode or --split");
@@ -214,10 +218,12 @@ public final class Book implements Closeable {
         }
     }
 
-    private static boolean isMoved(Column column, Draft draft) {
-        return draft.columns()
-                .stream()
-                .anyMatch(other -> other.id().equals(column.id()) && !other.list().equals(column.list()));
+    private static boolean hasMovedColumn(List<Column> before, List<Column> now) {
+        var indexes = Column.indexes(now);
+        return before.stream().anyMatch(column -> {
+            var at = indexes.get(column.id());
+            return at != null && !now.get(at).list().equals(column.list());
+        });
     }
 
     /** Whether the list is not just empty or absent, but is the JSON of one column. */
@@ -235,16 +241,17 @@ public final class Book implements Closeable {
                 tally.add(Tally.Event.NEW_SHEET, "");
             }
         }
-        updated.put(draft.tab(), new SheetUpdate(file, sheet, draft, owners, tally, store).apply(headerNote));
+        var update = new SheetUpdate(file, sheet, draft, owners, tally, store);
+        updated.put(draft.tab(), update.apply(headerNote));
         if (draft.takesEdits()) {
             notices.addAll(tally.sentences(sheet.grid().name(), false));
             warnings.addAll(tally.sentences(sheet.grid().name(), true));
         }
-        toCheck |= tally.has(Tally.Event.OUTDATED) || tally.has(Tally.Event.FAILED);
+        toCheck |= draft.takesEdits() && TO_CHECK.stream().anyMatch(tally::has);
         if (tally.has(Tally.Event.REVERTED)) {
             loss = "it has corrections that the swarm no longer has";
-        } else if (tally.has(Tally.Event.REPLACED)) {
-            loss = "it has the rows of other documents that had the same names";
+        } else if (update.hasLostTraces()) {
+            loss = "it has replaced values for which their cells have no room in a note";
         }
     }
 

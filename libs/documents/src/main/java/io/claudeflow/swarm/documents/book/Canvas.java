@@ -6,6 +6,7 @@ import io.claudeflow.swarm.documents.xlsx.Notes;
 import io.claudeflow.swarm.documents.xlsx.Styles;
 import io.claudeflow.swarm.documents.xlsx.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Puts values, colours and notes into the cells of one sheet. The formats, colours and notes of people stay. */
 final class Canvas {
@@ -21,6 +23,9 @@ final class Canvas {
     /** Leaves room for the notes of headings, and of cells that people have changed. */
     private static final int MAX_NOTES = SourcesSheet.MAX_NOTES + 500;
     private static final int DIGEST_CHARS = 12;
+    /** Begins the lines of a note that say what its cell has held. Later updates keep these lines. */
+    private static final String TRACE = "Earlier value: ";
+    private static final int MAX_TRACES = 10;
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
     private final Grid grid;
@@ -28,7 +33,9 @@ final class Canvas {
     private final Set<String> earlierNotes;
     private final Map<Notes.At, Note> notes = new HashMap<>();
     private final Map<String, Boolean> dateFormats = new HashMap<>();
+    private final Map<Notes.At, String> newTraces = new HashMap<>();
     private int lostNotes;
+    private boolean lostTraces;
 
     /** If a sheet has too many notes, those with the highest rank are dropped. */
     private record Note(String text, int rank) {}
@@ -76,8 +83,19 @@ final class Canvas {
         return dateFormats.computeIfAbsent(format, _ -> new CellValue.Numeric(1, format).date().isPresent());
     }
 
-    String format(int row, int place) {
-        return styles.format(grid.row(row).style(place));
+    /** Returns the text of a value for a note. The format says whether a number is a date. */
+    static String quoted(Value value, String format) {
+        var text = value.kind() == Value.Kind.NUMBER
+                ? new CellValue.Numeric(Double.parseDouble(value.text()), format).date().orElse(value.text())
+                : value.text();
+        return value.isEmpty() ? "nothing" : text;
+    }
+
+    /** Notes the value that a cell has now. Call it before the cell gets another one. */
+    void trace(int row, int place) {
+        var cells = grid.row(row);
+        newTraces.put(new Notes.At(row, place), TRACE
+                + BLANKS.matcher(quoted(cells.value(place), styles.format(cells.style(place)))).replaceAll(" "));
     }
 
     boolean has(int row, int place, Mark mark) {
@@ -105,25 +123,47 @@ final class Canvas {
         }
     }
 
+    /** Returns the note that an earlier run has given a cell, without its earlier values. Empty: the cell has no such note. */
+    String earlierNote(int row, int place) {
+        var text = grid.notes().get(new Notes.At(row, place));
+        return isOwn(text)
+                ? text.lines().filter(line -> !line.startsWith(TRACE)).collect(Collectors.joining("\n"))
+                : "";
+    }
+
+    private boolean isOwn(String note) {
+        return !note.isEmpty() && earlierNotes.contains(digestOfNote(note));
+    }
+
     /** Leaves the note that an earlier run has given a cell. */
     void keepNote(int row, int place) {
-        var cell = new Notes.At(row, place);
-        var text = grid.notes().get(cell);
-        if (!text.isEmpty() && earlierNotes.contains(digestOfNote(text))) {
-            notes.put(cell, new Note(text, has(row, place, Mark.NONE) ? 2 : 0));
+        var text = earlierNote(row, place);
+        if (!text.isEmpty()) {
+            notes.put(new Notes.At(row, place), new Note(text, has(row, place, Mark.NONE) ? 2 : 0));
         }
     }
 
     /** Replaces the swarm's earlier notes, and returns the digests of the present ones. */
     List<String> finish() {
         var present = grid.notes();
+        var traces = new HashMap<Notes.At, List<String>>();
+        newTraces.forEach((cell, line) -> traces.put(cell, new ArrayList<>(List.of(line))));
         for (var cell : present.cells()) {
-            if (earlierNotes.contains(digestOfNote(present.get(cell)))) {
+            var text = present.get(cell);
+            if (isOwn(text)) {
+                text.lines()
+                        .filter(line -> line.startsWith(TRACE))
+                        .forEach(line -> traces.computeIfAbsent(cell, _ -> new ArrayList<>()).add(line));
                 present.set(cell, "");
             } else {
                 notes.remove(cell);
+                lostTraces |= traces.remove(cell) != null;
             }
         }
+        traces.forEach((cell, lines) -> notes.merge(cell,
+                new Note(lines.stream().limit(MAX_TRACES).collect(Collectors.joining("\n")), -1),
+                (note, trace) -> new Note(note.text() + "\n" + trace.text(), trace.rank())));
+        lostTraces |= traces.size() > MAX_NOTES;
         lostNotes = Math.max(0, notes.size() - MAX_NOTES);
         return notes.entrySet()
                 .stream()
@@ -138,6 +178,11 @@ final class Canvas {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** Whether a replaced value is in no note, because its cell has a person's note, or the sheet has too many notes. */
+    boolean hasLostTraces() {
+        return lostTraces;
     }
 
     int lostNotes() {

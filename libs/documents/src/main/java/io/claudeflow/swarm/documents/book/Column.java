@@ -1,11 +1,16 @@
 package io.claudeflow.swarm.documents.book;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 /**
  * A column that the swarm writes. This is a part of the stored format {@link Written}.
  *
  * @param field is the same in each run
  * @param path the JSON pointer of an answer's values, with a star for each index
  * @param nested whether its cells are JSON, which confirming a row does not confirm
+ * @param hidden of a column of the answers: other columns or sheets show its values, so a sheet has it only if a person types its heading
  */
 public record Column(Role role, String field, String heading, String path, boolean nested, boolean hidden) {
     public enum Role {
@@ -35,6 +40,15 @@ public record Column(Role role, String field, String heading, String path, boole
             case ITEM, ANSWER, POSITION -> " " + field;
             default -> "";
         };
+    }
+
+    /** Returns the index of each column by its {@link #id}. */
+    static Map<String, Integer> indexes(List<Column> columns) {
+        var indexes = new HashMap<String, Integer>();
+        for (int at = 0; at < columns.size(); at++) {
+            indexes.putIfAbsent(columns.get(at).id(), at);
+        }
+        return indexes;
     }
 
     Column headed(String other) {

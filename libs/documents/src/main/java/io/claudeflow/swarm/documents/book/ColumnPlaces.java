@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,6 +28,10 @@ final class ColumnPlaces {
     private final Row headings;
     private final List<Row> sample;
     private final List<Written.Row> rows;
+    private final int width;
+    private final Map<String, List<Integer>> placesOfHeadings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    /** By place, the sampled cells that are not blank. A formula counts as an empty value. */
+    private final List<List<Digest>> sampled;
 
     private record Candidate(int column, int place, double score) {}
 
@@ -35,6 +40,16 @@ final class ColumnPlaces {
         headings = grid.row(header);
         sample = grid.rows().tailMap(header, false).values().stream().limit(SAMPLE_ROWS).toList();
         rows = written.rows().stream().filter(row -> !row.deleted()).toList();
+        width = sample.stream().mapToInt(Row::width).reduce(headings.width(), Math::max);
+        for (int place = 0; place < width; place++) {
+            placesOfHeadings.computeIfAbsent(heading(headings, place), _ -> new ArrayList<>(1)).add(place);
+        }
+        sampled = IntStream.range(0, width)
+                .mapToObj(place -> sample.stream()
+                        .filter(row -> !row.isBlank(place))
+                        .map(row -> row.hasFormula(place) ? Digest.EMPTY : Digest.of(row.value(place)))
+                        .toList())
+                .toList();
     }
 
     /** Returns the row that has the most of the recorded headings, if it has at least one. */
@@ -69,10 +84,9 @@ final class ColumnPlaces {
 
     /** Returns the place of each recorded column in the sheet, or -1. */
     int[] find() {
-        int width = sample.stream().mapToInt(Row::width).reduce(headings.width(), Math::max);
         var candidates = new ArrayList<Candidate>();
         for (int column = 0; column < written.columns().size(); column++) {
-            addCandidates(column, width, candidates);
+            addCandidates(column, candidates);
         }
         candidates.sort(Comparator.comparingDouble(candidate -> -candidate.score()));
         var places = new int[written.columns().size()];
@@ -86,22 +100,18 @@ final class ColumnPlaces {
         return places;
     }
 
-    private void addCandidates(int column, int width, List<Candidate> candidates) {
+    private void addCandidates(int column, List<Candidate> candidates) {
         var own = written.columns().get(column);
         var name = normal(own.heading());
         boolean removed = written.removed().contains(own.id());
         var values = rows.stream()
-                .map(row -> row.shown(column).normal())
+                .map(row -> row.shown(column))
                 .filter(value -> !removed && !value.isEmpty())
                 .toList();
         var distinct = Set.copyOf(values);
         double expected = values.size() * Math.min(1, (double) sample.size() / Math.max(1, rows.size()));
-        var named = IntStream.range(0, width)
-                .filter(place -> heading(headings, place).equalsIgnoreCase(name))
-                .boxed()
-                .toList();
         boolean sure = false;
-        for (int place : named) {
+        for (int place : placesOfHeadings.getOrDefault(name, List.of())) {
             double overlap = overlap(place, distinct, expected);
             // A person may have renamed the column, and given its name to a new one.
             boolean doubtful = overlap == 0 && (values.size() >= MANY_VALUES || name.isEmpty());
@@ -119,11 +129,9 @@ final class ColumnPlaces {
     }
 
     /** The share of the values at that place which the recorded column has too. */
-    private double overlap(int place, Set<Value> values, double expected) {
-        var present = sample.stream().filter(row -> !row.isBlank(place)).toList();
-        return present.stream()
-                .filter(row -> !row.hasFormula(place) && values.contains(row.value(place).normal()))
-                .count()
+    private double overlap(int place, Set<Digest> values, double expected) {
+        var present = sampled.get(place);
+        return present.stream().filter(values::contains).count()
                 / Math.max(1, Math.max(expected, present.size()));
     }
 }

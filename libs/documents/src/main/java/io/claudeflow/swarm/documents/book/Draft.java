@@ -11,11 +11,12 @@ import java.util.function.IntFunction;
  * @param tab is the same in each run, and the name of a new sheet
  * @param cells returns those of the row with that index, one for each column
  * @param takesEdits false: it only shows the notes of another sheet
+ * @param itemsAreRows whether the items are the rows of an input table
  */
 public record Draft(String tab, List<Column> columns, List<Line> lines, IntFunction<List<Content>> cells,
-        boolean takesEdits) {
+        boolean takesEdits, boolean itemsAreRows) {
     /** @param run is the same in all lines of an item, on all sheets */
-    public record Line(int run, Subject subject, boolean failed) {}
+    public record Line(int run, String item, Subject subject, boolean failed) {}
 
     /**
      * @param format Excel's code for a number

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.documents.xlsx.Row;
 import io.claudeflow.swarm.documents.xlsx.Value;
 import io.claudeflow.swarm.documents.xlsx.XlsxFile;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,7 @@ final class FoundSheet {
     private final Grid grid;
     private final int header;
     private final int[] columnPlaces;
+    private final BitSet ownPlaces = new BitSet();
     private final int[] rowPlaces;
     private final int confirmation;
 
@@ -33,6 +35,7 @@ final class FoundSheet {
         this.grid = grid;
         this.header = header;
         columnPlaces = new ColumnPlaces(written, grid, header).find();
+        IntStream.of(columnPlaces).filter(place -> place >= 0).forEach(ownPlaces::set);
         rowPlaces = new int[written.rows().size()];
         Arrays.fill(rowPlaces, -1);
         new RowPlaces(written, grid, header, columnPlaces).find().forEach((row, at) -> rowPlaces[at] = row);
@@ -65,7 +68,7 @@ final class FoundSheet {
     static FoundSheet added(XlsxFile file, Draft draft) {
         var grid = file.addSheet(draft.tab(), false);
         grid.addFilter();
-        return new FoundSheet(new Written.Sheet(draft.tab(), grid.name(), draft.takesEdits(), List.of(), List.of(),
+        return new FoundSheet(new Written.Sheet(draft.tab(), grid.name(), draft.takesEdits(), List.of(), Set.of(),
                 List.of(), List.of(), List.of()), grid, 0);
     }
 
@@ -100,6 +103,15 @@ final class FoundSheet {
         return grid.row(rowPlaces[at]);
     }
 
+    /** Returns the name or the number of a row's item, as the sheet shows it. */
+    String item(int at) {
+        return IntStream.range(0, columnPlaces.length)
+                .filter(column -> written.columns().get(column).field().equals("item") && columnPlaces[column] >= 0)
+                .mapToObj(column -> cells(at).value(columnPlaces[column]).text())
+                .findFirst()
+                .orElse(grid.name() + ", row " + (rowPlaces[at] + 1));
+    }
+
     /** What a person has typed into the column for confirmations. A formula confirms nothing. */
     String confirmation(int at) {
         return cells(at).hasFormula(confirmation) ? "" : cells(at).value(confirmation).normal().text();
@@ -127,14 +139,14 @@ final class FoundSheet {
         var known = row.typed().get(column);
         boolean isFormula = cells.hasFormula(place);
         // An update removes the results of formulas.
-        if (known != null && (known.value().sameAs(value) || isFormula && value.isEmpty())) {
+        if (known != null && (known.value().matches(value) || isFormula && value.isEmpty())) {
             return known.state() == State.OUTDATED && isConfirmed(at)
                     ? new Typed(known.value(), State.UNSTORED)
                     : known;
         }
-        var before = written.removed().contains(written.columns().get(column).id()) ? Value.EMPTY : row.value(column);
-        return isFormula || !before.sameAs(value) || known != null && known.state() == State.STORED
-                ? new Typed(value, State.UNSTORED)
+        var before = written.removed().contains(written.columns().get(column).id()) ? Digest.EMPTY : row.value(column);
+        return isFormula || !before.matches(value) || known != null && known.state() == State.STORED
+                ? new Typed(Digest.of(value), State.UNSTORED)
                 : null;
     }
 
@@ -149,6 +161,6 @@ final class FoundSheet {
         var cells = cells(at);
         return IntStream.range(0, cells.width())
                 .filter(place -> !cells.value(place).isEmpty() && !cells.hasFormula(place))
-                .anyMatch(place -> IntStream.of(columnPlaces).noneMatch(own -> own == place));
+                .anyMatch(place -> !ownPlaces.get(place));
     }
 }

@@ -8,7 +8,10 @@ import io.claudeflow.swarm.documents.xlsx.Row;
 import io.claudeflow.swarm.documents.xlsx.Styles;
 import io.claudeflow.swarm.documents.xlsx.Value;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The swarm's columns of one sheet during an update. They keep their recorded indexes, and new ones follow. */
@@ -26,6 +29,8 @@ final class Layout {
     private final List<Column> columns = new ArrayList<>();
     private final List<Integer> places = new ArrayList<>();
     private final List<Integer> sources = new ArrayList<>();
+    private final Map<String, Integer> indexes = new HashMap<>();
+    private final BitSet ownPlaces = new BitSet();
     private final List<String> otherHeadings;
 
     Layout(FoundSheet found, Draft draft, Styles styles) {
@@ -39,13 +44,13 @@ final class Layout {
                     place);
         }
         otherHeadings = IntStream.range(0, headings.width())
-                .filter(place -> !places.contains(place) && !headings.value(place).isEmpty())
+                .filter(place -> !isOwn(place) && !headings.value(place).isEmpty())
                 .mapToObj(place -> ColumnPlaces.heading(headings, place))
                 .toList();
         for (int source = 0; source < draft.columns().size(); source++) {
             take(draft.columns().get(source), source);
         }
-        if (draft.takesEdits() && draft.columns().stream().anyMatch(Column::isConfirmable)
+        if (draft.takesEdits() && draft.columns().stream().anyMatch(column -> column.isConfirmable() && !column.path().isEmpty())
                 && draft.lines().stream().anyMatch(line -> !line.subject().content().isEmpty())) {
             ensure(Column.Role.CONFIRMATION, OwnParts.CONFIRMATION_HEADING);
         }
@@ -59,21 +64,28 @@ final class Layout {
     }
 
     private void append(Column column, int place) {
+        indexes.putIfAbsent(column.id(), columns.size());
         columns.add(column);
         places.add(place);
         sources.add(-1);
+        if (place >= 0) {
+            ownPlaces.set(place);
+        }
     }
 
+    /** A hidden column would keep the values of a visible one that a person has deleted, so it gets no place. */
     private void take(Column wanted, int source) {
-        int at = columns.stream().map(Column::id).toList().indexOf(wanted.id());
+        int at = indexes.getOrDefault(wanted.id(), -1);
+        boolean hasHadNoPlace = at < 0 || columns.get(at).hidden();
         if (at < 0) {
             at = columns.size();
             append(otherHeadings.contains(wanted.heading()) ? wanted.headed(free(wanted.heading())) : wanted, -1);
-            sources.set(at, source);
-            restore(at);
         } else {
             columns.set(at, wanted.headed(columns.get(at).heading()));
-            sources.set(at, source);
+        }
+        sources.set(at, source);
+        if (hasHadNoPlace && !wanted.hidden()) {
+            restore(at);
         }
     }
 
@@ -96,13 +108,14 @@ final class Layout {
         if (place(at) >= 0) {
             return;
         }
-        int previous = places.stream().reduce(-1, Math::max);
+        int previous = ownPlaces.length() - 1;
         int place = IntStream.range(previous + 1, Grid.MAX_COLUMNS)
                 .filter(next -> grid.rows().values().stream().allMatch(row -> row.isBlank(next)))
                 .findFirst()
                 .orElseThrow(
                         () -> new NotUpdatableException("its sheet " + grid.name() + " has no room for more columns"));
         places.set(at, place);
+        ownPlaces.set(place);
         var column = columns.get(at);
         grid.set(headings, place, Canvas.fitted(Value.of(column.heading())));
         headings.setStyle(place, previous < 0 ? styles.bold() : headings.style(previous));
@@ -135,7 +148,7 @@ final class Layout {
 
     /** Returns the index of the only column with that role, or -1. */
     int indexOf(Column.Role role) {
-        return columns.stream().map(Column::role).toList().indexOf(role);
+        return indexes.getOrDefault(role.name(), -1);
     }
 
     /** Returns the column of the sheet, or -1. */
@@ -167,6 +180,6 @@ final class Layout {
     }
 
     boolean isOwn(int place) {
-        return places.contains(place);
+        return ownPlaces.get(place);
     }
 }

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.documents.book;
 
-import io.claudeflow.swarm.documents.xlsx.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +22,7 @@ final class Pairs {
     private final Set<Integer> freeRight = new LinkedHashSet<>();
     private final Map<Integer, Integer> rightOfLeft = new HashMap<>();
 
-    private record Hint(Object group, int column, Value value) {}
+    private record Hint(Object group, int column, Digest value) {}
 
     private record Candidate(int left, int right, double likeness) {}
 
@@ -64,13 +63,13 @@ final class Pairs {
     }
 
     /** Pairs members of one group that share at least half of their values, beginning with those that share the most. An empty list is no group. */
-    void byLikeness(IntFunction<List<?>> leftGroup, IntFunction<List<Value>> leftValues,
+    void byLikeness(IntFunction<List<?>> leftGroup, IntFunction<List<Digest>> leftValues,
             IntFunction<List<?>> rightGroup,
-            IntFunction<List<Value>> rightValues) {
+            IntFunction<List<Digest>> rightValues) {
         if (freeLeft.isEmpty()) {
             return;
         }
-        var ofRight = new HashMap<Integer, List<Value>>();
+        var ofRight = new HashMap<Integer, List<Digest>>();
         var holders = new HashMap<Hint, List<Integer>>();
         for (int right : freeRight) {
             var values = rightValues.apply(right);
@@ -94,7 +93,7 @@ final class Pairs {
         candidates.forEach(candidate -> pair(candidate.left(), candidate.right()));
     }
 
-    private static List<Hint> hints(List<?> group, List<Value> values) {
+    private static List<Hint> hints(List<?> group, List<Digest> values) {
         return IntStream.range(0, group.isEmpty() ? 0 : values.size())
                 .filter(column -> !values.get(column).isEmpty())
                 .mapToObj(column -> new Hint(group, column, values.get(column)))
@@ -102,7 +101,7 @@ final class Pairs {
     }
 
     /** The share of the columns with a value in which both have the same. */
-    static double likeness(List<Value> one, List<Value> other) {
+    static double likeness(List<Digest> one, List<Digest> other) {
         int filled = 0;
         int equal = 0;
         for (int column = 0; column < one.size(); column++) {

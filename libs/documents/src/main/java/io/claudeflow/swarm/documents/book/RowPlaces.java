@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.documents.book;
 
 import io.claudeflow.swarm.documents.xlsx.Grid;
-import io.claudeflow.swarm.documents.xlsx.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -39,15 +38,15 @@ final class RowPlaces {
                 .toArray();
     }
 
-    private IntFunction<List<Value>> present(int[] columns) {
+    private IntFunction<List<Digest>> present(int[] columns) {
         return at -> {
             var row = grid.row(at);
-            return IntStream.of(columns).mapToObj(column -> row.value(places[column]).normal()).toList();
+            return IntStream.of(columns).mapToObj(column -> Digest.of(row.value(places[column]))).toList();
         };
     }
 
-    private IntFunction<List<Value>> recorded(int[] columns) {
-        return at -> IntStream.of(columns).mapToObj(column -> written.rows().get(at).shown(column).normal()).toList();
+    private IntFunction<List<Digest>> recorded(int[] columns) {
+        return at -> IntStream.of(columns).mapToObj(written.rows().get(at)::shown).toList();
     }
 
     private boolean hasKey(int row) {

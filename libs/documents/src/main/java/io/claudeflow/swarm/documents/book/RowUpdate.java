@@ -4,20 +4,21 @@ import io.claudeflow.swarm.documents.book.Column.Role;
 import io.claudeflow.swarm.documents.book.Draft.Content;
 import io.claudeflow.swarm.documents.book.Written.State;
 import io.claudeflow.swarm.documents.book.Written.Typed;
-import io.claudeflow.swarm.documents.sheet.CellValue;
 import io.claudeflow.swarm.documents.xlsx.Grid;
 import io.claudeflow.swarm.documents.xlsx.Value;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Merges one row: decides for each cell between the value of this run, that of an earlier run, and that of a person. */
 final class RowUpdate {
-    private static final int MAX_QUOTED_CHARS = 200;
+    private static final String DIFFERS = "a new answer differs from the marked cells, which keep their earlier values";
 
     private final Sheet sheet;
     private final Layout layout;
@@ -26,8 +27,10 @@ final class RowUpdate {
     private final int recorded;
     private final Written.Row before;
     private final int row;
-    private final List<Value> values = new ArrayList<>();
+    private final List<Digest> values = new ArrayList<>();
     private final Map<Integer, Typed> typed = new HashMap<>();
+    /** The columns whose values stay, although a new answer for the same content has others. */
+    private final BitSet differing = new BitSet();
     private boolean answersChanged;
 
     /**
@@ -37,20 +40,6 @@ final class RowUpdate {
      */
     record Sheet(FoundSheet found, Layout layout, Canvas canvas, Tally tally, StoreState store,
             boolean keepsElements) {}
-
-    /** Why a row does not get the values of this run. Its warning begins with the remark. */
-    enum Fate {
-        CURRENT(""),
-        GONE("not in the last run: the item is gone, or was not among the inputs"),
-        FAILED("the item has failed, so these are its earlier values"),
-        DROPPED("the answer no longer has this element");
-
-        private final String remark;
-
-        Fate(String remark) {
-            this.remark = remark;
-        }
-    }
 
     RowUpdate(Sheet sheet, int recorded, Written.Row before, int row) {
         this.sheet = sheet;
@@ -68,8 +57,12 @@ final class RowUpdate {
     Written.Row apply(Fate fate, Draft.@Nullable Line line, List<Content> cells) {
         var subject = fate == Fate.CURRENT && line != null ? line.subject() : before.subject();
         if (sheet.keepsElements()) {
-            subject = new Subject(subject.item(), subject.content(), before.subject().element(),
+            subject = new Subject(subject.content(), before.subject().element(),
                     before.subject().occurrences());
+        }
+        boolean current = fate == Fate.CURRENT && line != null && !line.failed();
+        if (current && recorded >= 0 && takesEdits() && sheet.store().keepsValues(before.subject(), subject.content())) {
+            IntStream.range(0, layout.columns().size()).filter(column -> differs(column, cells)).forEach(differing::set);
         }
         boolean wasToCheck = canvas.has(row, layout.place(layout.first()), Mark.TO_CHECK);
         boolean allConfirmed = true;
@@ -82,18 +75,44 @@ final class RowUpdate {
             anyConfirmed |= fresh != null && fresh.mark() == Mark.CONFIRMED;
         }
         boolean outdated = typed.values().stream().anyMatch(value -> value.state() == State.OUTDATED);
-        if (outdated || fate != Fate.CURRENT) {
-            canvas.colour(row, layout.place(layout.first()),
-                    outdated || fate == Fate.FAILED || fate == Fate.GONE && wasToCheck ? Mark.TO_CHECK : Mark.EARLIER);
+        boolean toCheck = outdated || !differing.isEmpty() || switch (fate) {
+            case CURRENT, DROPPED -> false;
+            case GONE, SUPERSEDED -> wasToCheck;
+            case OMITTED -> !sheet.found().isConfirmed(recorded);
+            case FAILED, REPEATED -> true;
+        };
+        if (toCheck || fate != Fate.CURRENT) {
+            canvas.colour(row, layout.place(layout.first()), toCheck ? Mark.TO_CHECK : Mark.EARLIER);
         }
-        boolean current = fate == Fate.CURRENT && line != null && !line.failed();
         boolean confirmed = recorded >= 0 && sheet.found().isConfirmed(recorded)
                 && (current ? settleConfirmation(subject, allConfirmed) : before.confirmed());
         // The next update offers a removed x again as long as the swarm may still have its confirmation.
         confirmed |= recorded >= 0 && sheet.found().isWithdrawn(recorded)
-                && (!sheet.store().hasEdits() || allConfirmed && anyConfirmed);
+                && (!sheet.store().hasEdits() || allConfirmed && anyConfirmed
+                        || !current && !subject.element().isEmpty());
         return new Written.Row(before.key(), before.owner(), subject, List.copyOf(values), Map.copyOf(typed),
                 current || before.answered() && fate != Fate.DROPPED, confirmed, false);
+    }
+
+    private boolean takesEdits() {
+        return sheet.found().written().takesEdits();
+    }
+
+    /** Whether the model has another value for a cell that still has its earlier one. A text that has become a number is no other value. */
+    private boolean differs(int column, List<Content> cells) {
+        var own = layout.columns().get(column);
+        if (own.role() != Role.ANSWER || own.hidden() || layout.source(column) < 0 || shown(column).isEmpty()) {
+            return false;
+        }
+        var fresh = cells.get(layout.source(column));
+        return !fresh.mark().isOfAPerson()
+                && !Canvas.fitted(fresh.value()).normal().text().equals(shown(column).normal().text())
+                && sheet.found().typed(recorded, column) == null;
+    }
+
+    /** Returns the value that a cell has now. It is empty if the column has no place. */
+    private Value shown(int column) {
+        return sheet.found().grid().row(row).value(layout.place(column));
     }
 
     /** Returns what this run has for a cell, or null if the cell is to stay. */
@@ -104,80 +123,120 @@ final class RowUpdate {
         return switch (role) {
             case KEY -> Content.of(before.key());
             case CONFIRMATION -> null;
-            case WARNING -> Content.of(warning(fate, before.value(column).text(), given));
+            case WARNING -> Content.of(warning(fate, before.value(column).matches(shown(column)) ? shown(column).text() : "", given));
             case ANSWER, POSITION -> fate == Fate.DROPPED ? Content.EMPTY : fate == Fate.CURRENT ? given : null;
             // Another row of the input has that number now.
-            case ROW_NUMBER -> fate == Fate.GONE ? Content.of("earlier " + before.owner()) : given;
+            case ROW_NUMBER -> fate.isAbsent() ? Content.of("earlier " + before.owner()) : given;
             case ITEM, PHASE, ERROR -> given;
         };
     }
 
-    private static String warning(Fate fate, String earlier, @Nullable Content given) {
+    private String warning(Fate fate, String earlier, @Nullable Content given) {
         var rest = switch (fate) {
             case CURRENT -> given == null ? "" : given.value().text();
             case DROPPED -> "";
-            case GONE, FAILED -> Stream.of(Fate.GONE, Fate.FAILED)
-                    .filter(old -> earlier.startsWith(old.remark))
-                    .map(old -> earlier.substring(old.remark.length()).replaceFirst("^; ", ""))
-                    .findFirst()
-                    .orElse(earlier);
+            case GONE, SUPERSEDED, REPEATED, FAILED, OMITTED -> Fate.withoutRemark(earlier);
         };
-        return Stream.of(fate.remark, rest).filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+        return Stream.of(differing.isEmpty() ? fate.remark : DIFFERS, rest)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     private void merge(int column, @Nullable Content fresh, Subject subject, Fate fate) {
         var role = layout.columns().get(column).role();
-        var value = fresh == null ? before.value(column) : Canvas.fitted(fresh.value());
-        values.add(value);
-        if ((role == Role.WARNING || role == Role.ERROR) && !value.isEmpty()) {
+        var digest = fresh == null || differing.get(column)
+                ? before.value(column)
+                : Digest.of(Canvas.fitted(fresh.value()));
+        if ((role == Role.WARNING || role == Role.ERROR) && fresh != null && !digest.isEmpty()) {
             layout.restore(column);
         }
         int place = layout.place(column);
+        // A digest would let a reader test a guess at a deleted value.
+        values.add(place < 0 && role == Role.ANSWER ? Digest.EMPTY : digest);
         if (place < 0) {
             return;
         }
         var own = recorded < 0 ? null : sheet.found().typed(recorded, column);
         if (fresh == null) {
             keep(column, own);
+        } else if (differing.get(column)) {
+            sheet.tally().add(Tally.Event.DIFFERS, address(place));
+            canvas.mark(row, place, Mark.TO_CHECK, "To check: a new answer for the same item has "
+                    + Canvas.quoted(fresh.value(), fresh.format()) + ". Type that value, or confirm the row to keep this one.");
         } else if (own == null) {
-            answersChanged |= role == Role.ANSWER && !fresh.mark().isOfAPerson() && !value.sameAs(before.value(column));
-            if (recorded >= 0 && fresh.mark() == Mark.CHANGED && !value.sameAs(before.value(column))
-                    && !layout.columns().get(column).hidden()) {
+            replace(column, fresh, !digest.equals(before.value(column)));
+        } else {
+            mergeTyped(column, own, fresh, subject, fate);
+        }
+    }
+
+    /** Writes a cell that no person has changed. */
+    private void replace(int column, Content fresh, boolean changes) {
+        var own = layout.columns().get(column);
+        int place = layout.place(column);
+        answersChanged |= own.role() == Role.ANSWER && !fresh.mark().isOfAPerson() && changes;
+        if (changes && takesEdits() && !own.hidden()) {
+            if (recorded >= 0 && fresh.mark() == Mark.CHANGED) {
                 sheet.tally().add(Tally.Event.CORRECTED, address(place));
+            } else if (hasHadValue(column)) {
+                sheet.tally().add(Tally.Event.REPLACED, address(place));
             }
-            write(column, fresh);
-        } else if (fresh.mark().isOfAPerson() && isStoredForm(own.value(), value, before.value(column))) {
+            if (hasHadValue(column)) {
+                canvas.trace(row, place);
+            }
+        }
+        write(column, fresh);
+    }
+
+    /** An empty cell counts if an earlier answer has had nothing for it. */
+    private boolean hasHadValue(int column) {
+        var own = layout.columns().get(column);
+        if (!shown(column).isEmpty()) {
+            return own.role() == Role.ANSWER || own.role() == Role.ITEM;
+        }
+        return own.role() == Role.ANSWER && before.answered() && sheet.found().columnPlace(column) >= 0
+                && !sheet.found().written().removed().contains(own.id());
+    }
+
+    /** Decides between the value of this run and the value that a person has typed. */
+    private void mergeTyped(int column, Typed own, Content fresh, Subject subject, Fate fate) {
+        int place = layout.place(column);
+        var value = Canvas.fitted(fresh.value());
+        boolean agree = own.value().matches(value);
+        if (fresh.mark().isOfAPerson() && (agree || isStoredForm(shown(column), value, before.value(column)))) {
             if (!isFormula(place)) {
                 write(column, fresh);
             }
             canvas.mark(row, place, fresh.mark(), fresh.note());
-            typed.put(column, new Typed(isFormula(place) ? own.value() : value, State.STORED));
+            typed.put(column, new Typed(isFormula(place) ? own.value() : Digest.of(value), State.STORED));
         } else if (own.state() == State.STORED && fate == Fate.CURRENT && !fresh.mark().isOfAPerson()
                 && isSameSubject(column, subject) && !sheet.store().retracted().test(subject.content())) {
-            stay(column, own, value, fresh.format());
-        } else if (own.state() == State.UNSTORED && value.sameAs(own.value()) && !isFormula(place)
+            stay(column, own, fresh);
+        } else if (own.state() == State.UNSTORED && agree && !isFormula(place)
                 && sheet.store().retracted().test(subject.content())) {
             // The model's value has taken a correction back.
             write(column, fresh);
         } else if (own.state() == State.STORED && !isFormula(place) && fate == Fate.CURRENT
                 && (fresh.mark().isOfAPerson() || isSameSubject(column, subject))) {
-            if (!fresh.mark().isOfAPerson() && !value.sameAs(own.value())) {
-                sheet.tally().add(Tally.Event.REVERTED, address(place));
+            if (!agree) {
+                sheet.tally()
+                        .add(fresh.mark().isOfAPerson() ? Tally.Event.CORRECTED : Tally.Event.REVERTED, address(place));
+                canvas.trace(row, place);
             }
             write(column, fresh);
         } else {
             boolean changed = subject.hasOtherContentThan(before.subject()) || fate == Fate.DROPPED
-                    || subject.content().isEmpty() && !value.sameAs(before.value(column));
-            boolean outdated = role == Role.ANSWER && (changed || own.state() == State.OUTDATED)
-                    && !value.sameAs(own.value());
-            stay(column, new Typed(own.value(), outdated ? State.OUTDATED : State.UNSTORED), value, fresh.format());
+                    || subject.content().isEmpty() && !before.value(column).matches(value);
+            boolean outdated = layout.columns().get(column).role() == Role.ANSWER
+                    && (changed || own.state() == State.OUTDATED) && !agree;
+            stay(column, new Typed(own.value(), outdated ? State.OUTDATED : State.UNSTORED), fresh);
         }
     }
 
     /** The swarm converts what a person has typed to the type of its field, such as the text 12,50 to a number. */
-    private static boolean isStoredForm(Value person, Value stored, Value earlier) {
+    private static boolean isStoredForm(Value person, Value stored, Digest earlier) {
         return person.normal().text().replace(" ", "").equalsIgnoreCase(stored.normal().text().replace(" ", ""))
-                || person.kind() != stored.kind() && !person.isEmpty() && !stored.sameAs(earlier);
+                || person.kind() != stored.kind() && !person.isEmpty() && !earlier.matches(stored);
     }
 
     /** Whether a correction of the cell would still apply, so that its absence means that it was retracted. */
@@ -199,14 +258,14 @@ final class RowUpdate {
         }
         canvas.write(row, place, fresh, own.role() == Role.ITEM);
         canvas.mark(row, place, fresh.mark(), fresh.note());
-        if (fresh.mark() == Mark.CHANGED && !own.hidden() && sheet.found().written().takesEdits()) {
-            typed.put(column, new Typed(Canvas.fitted(fresh.value()), State.STORED));
+        if (fresh.mark() == Mark.CHANGED && !own.hidden() && takesEdits()) {
+            typed.put(column, new Typed(Digest.of(Canvas.fitted(fresh.value())), State.STORED));
         }
     }
 
     private void keep(int column, @Nullable Typed own) {
         if (own != null && own.state() != State.STORED) {
-            stay(column, own, before.value(column), canvas.format(row, layout.place(column)));
+            stay(column, own, null);
             return;
         } else if (own != null) {
             typed.put(column, own);
@@ -216,23 +275,27 @@ final class RowUpdate {
         }
     }
 
-    private void stay(int column, Typed own, Value other, String format) {
+    /** @param fresh null: this run has no value for the cell, so only the cell's earlier note can say what the model gave */
+    private void stay(int column, Typed own, @Nullable Content fresh) {
         typed.put(column, own);
         int place = layout.place(column);
-        var source = layout.columns().get(column).role() == Role.ANSWER ? "model gave " : "swarm has ";
-        var text = other.kind() == Value.Kind.NUMBER
-                ? new CellValue.Numeric(Double.parseDouble(other.text()), format).date().orElse(other.text())
-                : other.text();
-        var quoted = other.isEmpty() ? "nothing" : text.replaceFirst("(?s)^(.{" + MAX_QUOTED_CHARS + "}).+", "$1…");
-        if (own.state() == State.OUTDATED) {
-            sheet.tally().add(Tally.Event.OUTDATED, address(place));
-            canvas.mark(row, place, Mark.TO_CHECK,
-                    "To check: a person has changed this cell, and the item or its answer has changed since; the "
-                            + source + quoted);
+        boolean outdated = own.state() == State.OUTDATED;
+        var heading = outdated
+                ? "To check: a person has changed this cell, and the item or its answer has changed since"
+                : "Changed by a person";
+        String note;
+        if (fresh == null) {
+            var earlier = canvas.earlierNote(row, place);
+            note = earlier.startsWith(heading) ? earlier : (heading + "\n" + earlier).strip();
         } else {
-            sheet.tally().add(own.state() == State.STORED ? Tally.Event.UNKNOWN : Tally.Event.KEPT, address(place));
-            canvas.mark(row, place, Mark.CHANGED, "Changed by a person; the " + source + quoted);
+            note = heading + (layout.columns().get(column).role() == Role.ANSWER ? "; the model gave " : "; the swarm has ")
+                    + Canvas.quoted(fresh.value(), fresh.format());
         }
+        sheet.tally()
+                .add(outdated
+                        ? Tally.Event.OUTDATED
+                        : own.state() == State.STORED ? Tally.Event.UNKNOWN : Tally.Event.KEPT, address(place));
+        canvas.mark(row, place, outdated ? Mark.TO_CHECK : Mark.CHANGED, note);
     }
 
     /** Returns whether the swarm has stored the row's confirmation. Removes one that is about other values, or that was retracted. */

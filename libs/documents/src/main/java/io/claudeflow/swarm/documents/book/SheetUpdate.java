@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.documents.book;
 
 import io.claudeflow.swarm.documents.book.Column.Role;
-import io.claudeflow.swarm.documents.book.RowUpdate.Fate;
 import io.claudeflow.swarm.documents.sheet.OwnParts;
 import io.claudeflow.swarm.documents.xlsx.Value;
 import io.claudeflow.swarm.documents.xlsx.XlsxFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +26,8 @@ final class SheetUpdate {
     private final RowUpdate.Sheet sheet;
     private final List<Written.Row> rows;
     private final Set<String> keys = new HashSet<>();
-    /** The items that have earlier values on this sheet. */
-    private final Set<Integer> answered;
+    /** What a row is about, for each item that has earlier values on this sheet. */
+    private final Map<Integer, Subject> answered = new HashMap<>();
 
     SheetUpdate(XlsxFile file, FoundSheet found, Draft draft, Owners owners, Tally tally, StoreState store) {
         this.file = file;
@@ -40,7 +40,7 @@ final class SheetUpdate {
                 tally, store, !found.written().list().isEmpty() && Written.listOf(draft.columns()).isEmpty());
         rows = found.isEmptied() ? List.of() : found.written().rows();
         rows.forEach(row -> keys.add(row.key()));
-        answered = rows.stream().filter(Written.Row::answered).map(Written.Row::owner).collect(Collectors.toSet());
+        rows.stream().filter(Written.Row::answered).forEach(row -> answered.put(row.owner(), row.subject()));
     }
 
     /** @param headerNote for the first heading; empty: none */
@@ -75,7 +75,7 @@ final class SheetUpdate {
             } else if (line < 0 || !comesBack(at, line)) {
                 written.add(rows.get(at).asDeleted());
                 if (line >= 0) {
-                    tally.add(Tally.Event.DELETED_ROW, rows.get(at).subject().item());
+                    tally.add(Tally.Event.DELETED_ROW, draft.lines().get(line).item());
                 }
             }
         }
@@ -93,7 +93,7 @@ final class SheetUpdate {
     }
 
     private boolean keepsEarlierValues(int owner) {
-        return owners.hasFailed(owner) && answered.contains(owner);
+        return owners.hasFailed(owner) && answered.containsKey(owner);
     }
 
     /** A deleted row stays out until its item has something new. */
@@ -118,13 +118,13 @@ final class SheetUpdate {
         var list = Written.listOf(draft.columns());
         var own = IntStream.range(0, layout.columns().size())
                 .filter(column -> layout.source(column) >= 0 && layout.columns().get(column).role() == Role.ANSWER
-                        && layout.columns().get(column).list().equals(list))
+                        && layout.place(column) >= 0 && layout.columns().get(column).list().equals(list))
                 .toArray();
         IntFunction<List<?>> ofLine = line -> List.of(owner(line));
         IntFunction<List<?>> ofRow = at -> List.of(rows.get(at).owner());
         pairs.byLikeness(ofLine, line -> {
             var cells = draft.cells().apply(line);
-            return IntStream.of(own).mapToObj(column -> cells.get(layout.source(column)).value()).toList();
+            return IntStream.of(own).mapToObj(column -> Digest.of(cells.get(layout.source(column)).value())).toList();
         }, ofRow, at -> IntStream.of(own).mapToObj(rows.get(at)::value).toList());
         // What a person has added to the row of an element must not end up beside another element.
         pairs.byKey(ofLine,
@@ -141,56 +141,66 @@ final class SheetUpdate {
     /** @param ownersLine the first line of the row's item, or -1 */
     private Written.Row update(int at, int line, int ownersLine) {
         var before = rows.get(at);
-        Fate fate;
         int source = line >= 0 ? line : ownersLine;
-        if (line >= 0 || sheet.keepsElements() && source >= 0 && before.answered()
-                && !owners.hasFailed(before.owner())) {
-            fate = Fate.CURRENT;
-        } else if (!owners.isPresent(before.owner())) {
-            fate = Fate.GONE;
-        } else {
-            fate = owners.hasFailed(before.owner()) ? Fate.FAILED : Fate.DROPPED;
-        }
+        var fate = line >= 0 ? Fate.CURRENT : fateWithoutLine(before, source >= 0);
         var number = "row " + (found.rowPlace(at) + 1);
         switch (fate) {
-            case GONE -> tally.add(Tally.Event.GONE, number);
+            case GONE, SUPERSEDED -> tally.add(
+                    owners.isNewlySuperseded(before.owner()) ? Tally.Event.SUPERSEDED : Tally.Event.GONE, number);
+            case REPEATED -> tally.add(Tally.Event.REPEATED, number);
             case FAILED -> tally.add(Tally.Event.FAILED, number);
+            case OMITTED -> {
+                if (!found.isConfirmed(at)) {
+                    tally.add(Tally.Event.OMITTED, number);
+                }
+            }
             case DROPPED -> {
                 if (before.answered()) {
                     tally.add(Tally.Event.DROPPED, number);
                 }
             }
             case CURRENT -> {
-                if (before.answered() && draft.lines().get(source).subject().hasOtherContentThan(before.subject())) {
-                    tally.add(found.hasAddedValues(at) ? Tally.Event.OTHER_CONTENT : Tally.Event.READ_AGAIN, number);
+                if (before.answered() && draft.lines().get(source).subject().hasOtherContentThan(before.subject())
+                        && found.hasAddedValues(at)) {
+                    tally.add(Tally.Event.OTHER_CONTENT, number);
                 }
             }
         }
-        var after = new RowUpdate(sheet, at, before, found.rowPlace(at)).apply(fate,
+        return new RowUpdate(sheet, at, before, found.rowPlace(at)).apply(fate,
                 source < 0 ? null : draft.lines().get(source), source < 0 ? List.of() : draft.cells().apply(source));
-        if (source >= 0 && draft.lines().get(source).subject().hasOtherContentThan(before.subject())
-                && isAnotherDocument(before, after)) {
-            tally.add(Tally.Event.REPLACED, number);
+    }
+
+    private Fate fateWithoutLine(Written.Row before, boolean ownerHasLine) {
+        if (!owners.isPresent(before.owner())) {
+            return owners.fateOfAbsent(before.owner());
+        } else if (owners.hasFailed(before.owner())) {
+            return Fate.FAILED;
+        } else if (!before.answered()) {
+            return Fate.DROPPED;
+        } else if (sheet.keepsElements() && ownerHasLine) {
+            return Fate.CURRENT;
         }
-        return after;
+        return sheet.store().keepsValues(before.subject(), owners.content(before.owner()))
+                ? Fate.OMITTED
+                : Fate.DROPPED;
     }
 
-    /** A new version of a document mostly differs in one value, and next month's invoice.pdf in several. */
-    private boolean isAnotherDocument(Written.Row before, Written.Row after) {
-        return IntStream.range(0, layout.columns().size())
-                .filter(column -> layout.columns().get(column).role() == Role.ANSWER && !before.value(column).isEmpty()
-                        && !before.value(column).sameAs(after.value(column)))
-                .count() > 1;
+    boolean hasLostTraces() {
+        return sheet.canvas().hasLostTraces();
     }
 
+    /** A further element of an answered item counts as an answered row without values, so that its cells say that they are new. */
     private Written.Row blank(int line) {
-        var subject = draft.lines().get(line).subject();
+        var fresh = draft.lines().get(line);
+        var subject = fresh.subject();
         // It differs from the keys of other workbooks, from which rows may be pasted. The letter keeps it from looking like a number.
-        var key = "k" + Canvas.digest(line + subject.item() + subject.content() + subject.element());
+        var key = "k" + Canvas.digest(line + fresh.item() + subject.content() + subject.element());
         while (!keys.add(key)) {
             key = "k" + Canvas.digest(key);
         }
-        return new Written.Row(key, owner(line), subject, List.of(), Map.of(), false, false, false);
+        var earlier = answered.get(owner(line));
+        return new Written.Row(key, owner(line), subject, List.of(), Map.of(),
+                earlier != null && sheet.store().keepsValues(earlier, subject.content()), false, false);
     }
 
     /** A copied row belongs to the person who has made it. */
@@ -207,7 +217,7 @@ final class SheetUpdate {
 
     private Written.Sheet finish(List<Written.Row> written, String headerNote) {
         var canvas = sheet.canvas();
-        var removed = new ArrayList<String>();
+        var removed = new LinkedHashSet<String>();
         canvas.noteHeading(found.header(), layout.place(layout.first()), headerNote);
         for (int at = 0; at < layout.columns().size(); at++) {
             var column = layout.columns().get(at);

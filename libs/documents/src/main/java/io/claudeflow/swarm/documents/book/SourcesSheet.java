@@ -51,6 +51,6 @@ final class SourcesSheet {
 
     private static Draft changed(Draft draft, String tab, boolean takesEdits, UnaryOperator<Content> change) {
         return new Draft(tab, draft.columns(), draft.lines(),
-                line -> draft.cells().apply(line).stream().map(change).toList(), takesEdits);
+                line -> draft.cells().apply(line).stream().map(change).toList(), takesEdits, draft.itemsAreRows());
     }
 }

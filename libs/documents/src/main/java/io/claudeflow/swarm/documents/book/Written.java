@@ -1,10 +1,13 @@
 package io.claudeflow.swarm.documents.book;
 
-import io.claudeflow.swarm.documents.xlsx.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** What the swarm has written into a workbook. It is a stored format, which {@link WrittenSheet} keeps in that workbook. */
+/**
+ * What the swarm has written into a workbook. It is a stored format, which {@link WrittenSheet} keeps in that workbook. It has no value of a cell, but
+ * only digests, because people delete cells before they pass a workbook on.
+ */
 record Written(List<Sheet> sheets) {
     /**
      * @param tab as in {@link Draft}
@@ -13,7 +16,7 @@ record Written(List<Sheet> sheets) {
      * @param otherHeadings those of the columns that people have added
      * @param notes digests of the swarm's notes. LibreOffice does not keep the author of a note
      */
-    record Sheet(String tab, String name, boolean takesEdits, List<Column> columns, List<String> removed,
+    record Sheet(String tab, String name, boolean takesEdits, List<Column> columns, Set<String> removed,
             List<String> otherHeadings, List<String> notes, List<Row> rows) {
         /** The path of the list whose elements are the rows; empty: each row is an item. */
         String list() {
@@ -29,14 +32,14 @@ record Written(List<Sheet> sheets) {
      * @param confirmed whether the swarm has stored that a person has confirmed it
      * @param deleted whether a person has deleted it
      */
-    record Row(String key, int owner, Subject subject, List<Value> values, Map<Integer, Typed> typed, boolean answered,
+    record Row(String key, int owner, Subject subject, List<Digest> values, Map<Integer, Typed> typed, boolean answered,
             boolean confirmed, boolean deleted) {
-        Value value(int column) {
-            return column < values.size() ? values.get(column) : Value.EMPTY;
+        Digest value(int column) {
+            return column < values.size() ? values.get(column) : Digest.EMPTY;
         }
 
         /** The value that the cell had after the last update. */
-        Value shown(int column) {
+        Digest shown(int column) {
             var own = typed.get(column);
             return own == null ? value(column) : own.value();
         }
@@ -46,7 +49,7 @@ record Written(List<Sheet> sheets) {
         }
     }
 
-    record Typed(Value value, State state) {}
+    record Typed(Digest value, State state) {}
 
     enum State {
         /** Only the workbook has the value. */

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializerBase;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.claudeflow.swarm.documents.sheet.OwnParts;
 import io.claudeflow.swarm.documents.xlsx.NotUpdatableException;
 import io.claudeflow.swarm.documents.xlsx.Value;
@@ -18,9 +18,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -31,14 +29,16 @@ import java.util.zip.GZIPOutputStream;
  */
 final class WrittenSheet {
     private static final String FORMAT = "The swarm records here what it has written, so that it can keep your changes. Format ";
-    private static final String VERSION = "1";
+    private static final String VERSION = "2";
+    /** Format 1 has the values themselves, the names of the items, and the JSON of the elements. */
+    private static final String VERSION_WITH_VALUES = "1";
     private static final int CELL_CHARS = 32_000;
-    /** A value is the letter of its kind, and its text. */
+    /** In format 1, a value is the letter of its kind, and its text. */
     private static final String LETTERS = "-snbe";
     private static final List<Value.Kind> KINDS = List.of(Value.Kind.EMPTY, Value.Kind.TEXT, Value.Kind.NUMBER,
             Value.Kind.TRUTH, Value.Kind.ERROR);
     private static final int HEAP_PER_BYTE = 2;
-    private static final int HEAP_PER_VALUE = 100;
+    private static final int HEAP_PER_VALUE = 30;
 
     private WrittenSheet() {}
 
@@ -50,11 +50,13 @@ final class WrittenSheet {
         var lines = file.sheet(OwnParts.RECORD_SHEET).rows().values().stream().map(row -> row.value(0).text()).toList();
         if (lines.isEmpty() || !lines.getFirst().startsWith(FORMAT)) {
             throw damaged(new IOException("the first cell is another"));
-        } else if (!lines.getFirst().equals(FORMAT + VERSION)) {
+        }
+        boolean hasValues = lines.getFirst().equals(FORMAT + VERSION_WITH_VALUES);
+        if (!hasValues && !lines.getFirst().equals(FORMAT + VERSION)) {
             throw new NotUpdatableException("it was written by a later release");
         }
         try (var in = counted(file, lines.stream().skip(1).collect(Collectors.joining()))) {
-            var written = mapper(file).readValue(in, Written.class);
+            var written = reader(file, hasValues).readValue(in, Written.class);
             // The checksum is at the end.
             in.transferTo(OutputStream.nullOutputStream());
             return written;
@@ -81,7 +83,8 @@ final class WrittenSheet {
     static void write(Written written, XlsxFile file) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(bytes)) {
-            mapper(file).writeValue(out, written);
+            new ObjectMapper().registerModule(new SimpleModule().addSerializer(Digest.class, ToStringSerializer.instance))
+                    .writeValue(out, written);
         }
         var text = Base64.getEncoder().encodeToString(bytes.toByteArray());
         var lines = new ArrayList<>(List.of(FORMAT + VERSION));
@@ -94,43 +97,30 @@ final class WrittenSheet {
         sheet.replaceAll(lines);
     }
 
-    private static ObjectMapper mapper(XlsxFile file) {
-        var values = new SimpleModule().addSerializer(new ValueWriter())
-                .addDeserializer(Value.class, new ValueReader(file));
-        return new ObjectMapper().registerModule(values)
+    private static ObjectMapper reader(XlsxFile file, boolean hasValues) {
+        var module = new SimpleModule().addDeserializer(Digest.class, new JsonDeserializer<>() {
+            @Override
+            public Digest deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+                file.charge(HEAP_PER_VALUE);
+                var code = parser.getText();
+                return hasValues
+                        ? Digest.of(new Value(KINDS.get(LETTERS.indexOf(code.charAt(0))), code.substring(1)))
+                        : Digest.parse(code);
+            }
+        });
+        if (hasValues) {
+            module.addDeserializer(Subject.class, new JsonDeserializer<>() {
+                @Override
+                public Subject deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+                    var old = context.readValue(parser, SubjectWithValues.class);
+                    return new Subject(old.content(), Subject.digests(old.element()), old.occurrences());
+                }
+            });
+        }
+        return new ObjectMapper().registerModule(module)
                 .disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)
                 .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
     }
 
-    private static final class ValueWriter extends ToStringSerializerBase {
-        private static final long serialVersionUID = 1L;
-
-        ValueWriter() {
-            super(Value.class);
-        }
-
-        @Override
-        public String valueToString(Object object) {
-            var value = (Value) object;
-            return LETTERS.charAt(KINDS.indexOf(value.kind())) + value.text();
-        }
-    }
-
-    private static final class ValueReader extends JsonDeserializer<Value> {
-        private final XlsxFile file;
-        /** The rows of an item repeat its values. */
-        private final Map<String, Value> known = new HashMap<>();
-
-        ValueReader(XlsxFile file) {
-            this.file = file;
-        }
-
-        @Override
-        public Value deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-            return known.computeIfAbsent(parser.getText(), code -> {
-                file.charge(HEAP_PER_VALUE);
-                return new Value(KINDS.get(LETTERS.indexOf(code.charAt(0))), code.substring(1));
-            });
-        }
-    }
+    private record SubjectWithValues(String item, String content, String element, List<Integer> occurrences) {}
 }

@@ -36,7 +36,8 @@ public final class WorkbookDrafts {
             var columns = IntStream.range(0, own.fields().size())
                     .mapToObj(at -> column(tab, at, table.inputColumns() > 0, nested[at]))
                     .toList();
-            return new Draft(tab.name(), columns, lines(own), row -> WorkbookCells.of(own, row), true);
+            return new Draft(tab.name(), columns, lines(own), row -> WorkbookCells.of(own, row), true,
+                    table.inputColumns() > 0);
         }).toList();
     }
 
@@ -77,8 +78,8 @@ public final class WorkbookDrafts {
                 .toList();
         return table.origins()
                 .stream()
-                .map(origin -> new Draft.Line(origin.run(),
-                        new Subject(origin.item(), origin.content(), origin.element(),
+                .map(origin -> new Draft.Line(origin.run(), origin.item(),
+                        new Subject(origin.content(), Subject.digests(origin.element()),
                                 occurrences(origin, lists, seen)),
                         origin.failed()))
                 .toList();

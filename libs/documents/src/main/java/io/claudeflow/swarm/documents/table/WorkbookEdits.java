@@ -1,13 +1,17 @@
 package io.claudeflow.swarm.documents.table;
 
 import io.claudeflow.swarm.documents.book.Book;
+import io.claudeflow.swarm.documents.book.Subject;
 import io.claudeflow.swarm.documents.xlsx.Value;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,13 +26,31 @@ public final class WorkbookEdits {
      * updated has none, and writing the table says why.
      *
      * @param heap how many bytes the workbook may take
+     * @param elements returns the elements of the present answers for some contents, each as one line of JSON. The workbook has only digests of
+     *        elements, so an edit of any other element stays in the workbook until an answer has that element
      */
-    public static List<CellEdit> read(Path file, long heap, Consumer<String> warnings) {
+    public static List<CellEdit> read(Path file, long heap, Function<Set<String>, Set<String>> elements,
+            Consumer<String> warnings) {
+        List<CellEdit> edits;
         try (var book = Book.open(file, heap)) {
-            return distinct(withoutOmissions(book, book.edits(warnings), warnings), warnings);
+            edits = distinct(withoutOmissions(book, book.edits(warnings), warnings), warnings);
         } catch (IOException | RuntimeException notOurs) {
             return List.of();
         }
+        var contents = edits.stream()
+                .filter(edit -> !edit.element().isEmpty())
+                .map(CellEdit::content)
+                .collect(Collectors.toSet());
+        var byDigest = new HashMap<String, String>();
+        if (!contents.isEmpty()) {
+            elements.apply(contents).forEach(element -> byDigest.put(Subject.digests(element), element));
+        }
+        return edits.stream()
+                .filter(edit -> edit.element().lines().allMatch(byDigest::containsKey))
+                .map(edit -> new CellEdit(edit.item(), edit.content(), edit.path(),
+                        edit.element().lines().map(byDigest::get).collect(Collectors.joining("\n")), edit.value(),
+                        edit.changed(), edit.occurrence(), edit.withdrawn()))
+                .toList();
     }
 
     /** A person empties the repetitions of a value so that a sum has it once. As a correction, that would empty the last cell too. */
@@ -89,6 +111,7 @@ public final class WorkbookEdits {
         return distinct;
     }
 
+    /** The result has the digests of its elements in place of their JSON. */
     private static CellEdit convert(Book.Edit edit) {
         var subject = edit.subject();
         int lists = (int) Stream.of(edit.path().split("/", -1)).filter("*"::equals).count();
@@ -99,7 +122,7 @@ public final class WorkbookEdits {
             case NUMBER -> new JsonCells.Cell(text, JsonCells.Type.NUMBER);
             case TRUTH -> new JsonCells.Cell(text, JsonCells.Type.BOOLEAN);
         };
-        return new CellEdit(subject.item(), subject.content(), edit.path(),
+        return new CellEdit(edit.item(), subject.content(), edit.path(),
                 subject.element().lines().limit(lists).collect(Collectors.joining("\n")),
                 value, edit.changed(),
                 lists == 0 || lists > subject.occurrences().size() ? 0 : subject.occurrences().get(lists - 1),

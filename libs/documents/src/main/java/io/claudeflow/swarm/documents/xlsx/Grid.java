@@ -2,9 +2,8 @@ package io.claudeflow.swarm.documents.xlsx;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +26,7 @@ public final class Grid {
     private final Xml frame;
     private final NavigableMap<Integer, Row> rows;
     private @Nullable Notes notes;
+    private @Nullable ColumnSettings columns;
     private boolean valuesChanged;
 
     Grid(String name, String part, Parts parts, SharedTexts texts, Xml frame, NavigableMap<Integer, Row> rows) {
@@ -71,6 +71,16 @@ public final class Grid {
         lines.forEach(line -> row(rows.size()).put(0, new Row.Cell(0, Value.of(line), -1, null)));
     }
 
+    /** Adds the indexes of the shared strings that its cells have. */
+    void addSharedTexts(BitSet used) {
+        for (var row : rows.values()) {
+            IntStream.range(0, row.width())
+                    .map(column -> row.cell(column).shared())
+                    .filter(index -> index >= 0)
+                    .forEach(used::set);
+        }
+    }
+
     boolean valuesChanged() {
         return valuesChanged;
     }
@@ -104,37 +114,19 @@ public final class Grid {
 
     /** The style of the cells in that column that the file does not have. */
     public int columnStyle(int column) {
-        return columnSettings(column).map(range -> range.number("style", 0)).orElse(0);
-    }
-
-    private Optional<Xml> columnSettings(int column) {
-        return frame.child("cols")
-                .stream()
-                .flatMap(Xml::children)
-                .filter(range -> range.number("min", 0) <= column + 1 && column + 1 <= range.number("max", 0))
-                .findFirst();
+        return columns().style(column);
     }
 
     /** @param width in characters */
     public void setColumn(int column, int width, boolean hidden) {
-        var all = frame.ensure("cols", "sheetData");
-        var ranges = new ArrayList<>(all.children("col"));
-        var own = new Xml("col");
-        columnSettings(column).ifPresent(range -> {
-            own.attributes().putAll(range.attributes());
-            ranges.add(range.copy().set("min", column + 2));
-            range.set("max", column);
-        });
-        ranges.add(own.set("min", column + 1)
-                .set("max", column + 1)
-                .set("width", width)
-                .set("customWidth", 1)
-                .set("hidden", hidden ? 1 : 0));
-        all.remove(_ -> true);
-        ranges.stream()
-                .filter(range -> range.number("min", 0) <= range.number("max", 0))
-                .sorted(Comparator.comparingInt(range -> range.number("min", 0)))
-                .forEach(all::add);
+        columns().set(column, width, hidden);
+    }
+
+    private ColumnSettings columns() {
+        if (columns == null) {
+            columns = new ColumnSettings(frame);
+        }
+        return columns;
     }
 
     /** Freezes the first row of a new sheet, and gives it a filter. */
@@ -235,6 +227,9 @@ public final class Grid {
     }
 
     void write(Writer out) throws IOException {
+        if (columns != null) {
+            columns.save();
+        }
         int width = rows.values().stream().mapToInt(Row::width).max().orElse(0);
         frame.ensure("dimension", "sheetViews", "sheetFormatPr", "cols", "sheetData")
                 .set("ref", "A1:" + address(rows.isEmpty() ? 0 : rows.lastKey(), lastColumn(width)));

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.documents.xlsx;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class SharedTexts {
     /** Only texts without a formatting of their own. */
     private final Map<String, Integer> indexes = new HashMap<>();
     private final int stored;
+    private final BitSet erased = new BitSet();
 
     SharedTexts(Parts parts, String workbook) {
         this.parts = parts;
@@ -96,6 +98,15 @@ final class SharedTexts {
         });
     }
 
+    /** Empties the other texts of the file. No cell may get a text afterwards. */
+    void keepOnly(BitSet used) {
+        erased.set(0, stored);
+        erased.andNot(used);
+        if (!erased.isEmpty()) {
+            parts.replace(name, this::write);
+        }
+    }
+
     private void write(Writer out) throws IOException {
         if (stored == 0) {
             new Xml("sst").set("xmlns", Parts.MAIN).writeStartTag(out);
@@ -116,7 +127,8 @@ final class SharedTexts {
             root.writeStartTag(out);
             for (int at = 0; at < stored; at++) {
                 reader.nextTag();
-                Xml.read(reader).write(out);
+                var entry = Xml.read(reader);
+                (erased.get(at) ? new Xml("si").add(element("")) : entry).write(out);
             }
         } catch (XMLStreamException e) {
             throw NotUpdatableException.damaged(name, e);

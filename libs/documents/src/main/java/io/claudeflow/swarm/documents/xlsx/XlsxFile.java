@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -184,8 +185,20 @@ public final class XlsxFile implements Closeable {
         });
     }
 
+    /** A text that no cell has any more must not stay in the file, where nobody sees it. */
+    private void eraseUnusedTexts() {
+        var used = new BitSet();
+        for (var name : sheets()) {
+            long before = parts.heapLeft();
+            (loaded.containsKey(name) ? sheet(name) : peek(name, Integer.MAX_VALUE)).addSharedTexts(used);
+            parts.charge(parts.heapLeft() - before);
+        }
+        texts.keepOnly(used);
+    }
+
     /** Leaves the stream open. */
     public void write(OutputStream out) throws IOException {
+        eraseUnusedTexts();
         boolean recalculate = zip != null && loaded.values().stream().anyMatch(Grid::valuesChanged);
         for (var name : sheets()) {
             var part = partOf(entries().get(position(name)));

@@ -9,8 +9,10 @@ import io.claudeflow.swarm.documents.book.Book;
 import io.claudeflow.swarm.documents.book.Draft;
 import io.claudeflow.swarm.documents.book.Mark;
 import io.claudeflow.swarm.documents.book.StoreState;
+import io.claudeflow.swarm.documents.book.Subject;
 import io.claudeflow.swarm.documents.sheet.OwnParts;
 import io.claudeflow.swarm.documents.xlsx.NotUpdatableException;
+import io.claudeflow.swarm.documents.xlsx.XlsxFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,23 +21,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipFile;
 import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.util.AreaReference;
 import org.apache.poi.ss.util.CellReference;
 import org.apache.poi.xssf.usermodel.XSSFCell;
+import org.apache.poi.xssf.usermodel.XSSFClientAnchor;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** docs/reference/output-files.md. The columns A to E are item, payer, total, confirmed and the key. */
 class WorkbookUpdateTest {
@@ -44,18 +52,18 @@ class WorkbookUpdateTest {
     private static final String B = "b Bob 12";
     private static final String C = "c Cyd 13";
     private static final String D = "d Dan 14";
+    private static final StoreState SCRIPT = new StoreState(_ -> true, true, false, _ -> false);
+    private static final StoreState REDONE = new StoreState(_ -> true, true, true, _ -> true);
 
     private Path file = Path.of("");
 
     @BeforeEach
     void writeThreeRows(@TempDir Path folder) throws IOException {
         file = folder.resolve("t.xlsx");
-        try (var out = Files.newOutputStream(file)) {
-            TableFormat.XLSX.write(table(A, B, C), out, _ -> {});
-        }
+        create(table(A, B, C));
     }
 
-    /** Each item is its name, its payer and its total, of which the last two are its content. One that has only a name has failed. */
+    /** Each item is its name, its payer and its total, of which the last two are its content unless a fourth word is. One that has only a name has failed. */
     private static OutputTable table(String... items) {
         var rows = new ArrayList<List<JsonCells.Cell>>();
         var origins = new ArrayList<OutputTable.Origin>();
@@ -63,7 +71,7 @@ class WorkbookUpdateTest {
             var words = item.split(" ", -1);
             boolean failed = words.length == 1;
             origins.add(new OutputTable.Origin(rows.size(), words[0], OutputTable.Lookup.NONE,
-                    failed ? "" : words[1] + words[2], "", "", failed));
+                    failed ? "" : words.length > 3 ? words[3] : words[1] + words[2], "", "", failed));
             rows.add(List.of(JsonCells.Cell.of(words[0]), failed ? JsonCells.Cell.EMPTY : JsonCells.Cell.of(words[1]),
                     failed ? JsonCells.Cell.EMPTY : new JsonCells.Cell(words[2], JsonCells.Type.NUMBER)));
         }
@@ -149,21 +157,58 @@ class WorkbookUpdateTest {
         return text;
     }
 
+    private String note(String address) throws IOException {
+        try (var workbook = open()) {
+            return cell(workbook.getSheetAt(0), address).getCellComment().getString().getString();
+        }
+    }
+
+    /** The JSON of the hidden sheet. */
+    private String record() throws IOException {
+        try (var workbook = open()) {
+            var base64 = text(cell(workbook.getSheet(OwnParts.RECORD_SHEET), "A2"));
+            return new String(new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(base64)))
+                    .readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** The item A with a row for each part. */
+    private static OutputTable lines(String... parts) {
+        var fields = List.of("item", "payer", "total", "lines.part");
+        var rows = Stream.of(parts)
+                .map(part -> Stream.concat(table(A).rows().getFirst().stream(), Stream.of(JsonCells.Cell.of(part)))
+                        .toList())
+                .toList();
+        var origins = IntStream.range(0, parts.length)
+                .mapToObj(at -> new OutputTable.Origin(0, "a", OutputTable.Lookup.NONE, "Ada11", "/lines/" + at,
+                        "{\"part\":\"" + parts[at] + "\"}", false))
+                .toList();
+        return new OutputTable(fields, fields, rows, 0, false, origins,
+                Map.of("payer", "/payer", "total", "/total", "lines.part", "/lines/*/part"), List.of());
+    }
+
+    private void create(OutputTable table) throws IOException {
+        try (var out = Files.newOutputStream(file)) {
+            TableFormat.XLSX.write(table, out, _ -> {});
+        }
+    }
+
     private List<String> edits() {
-        return WorkbookEdits.read(file, HEAP, _ -> {})
+        return WorkbookEdits.read(file, HEAP, _ -> Set.of(), _ -> {})
                 .stream()
                 .map(edit -> edit.item() + edit.path() + "=" + edit.value().text())
                 .toList();
     }
 
     @Test
-    void aChangedCellStaysAndIsToCheckOnceItsDocumentHasChanged() throws IOException {
+    void aChangedCellStaysAndIsToCheckOnceItsItemHasChanged() throws IOException {
         edit(sheet -> cell(sheet, "C3").setCellValue(99));
         assertEquals(List.of("b/total=99"), edits());
         update(A, B, C, D);
         assertEquals(List.of(A, "b Bob 99[CHANGED]", C, D), rows());
 
-        assertTrue(update(A, "b Bea 20", C, D).endsWith("C3] TO_CHECK COPY"));
+        assertTrue(update(WorkbookDrafts.of(table(A, "b Bea 20", C, D)), SCRIPT).endsWith("C3] TO_CHECK"));
+        assertEquals("Earlier value: Bob", note("B3"));
         assertEquals(List.of(A, "b[TO_CHECK] Bea 99[TO_CHECK]", C, D), rows());
         assertEquals(List.of(), edits(), "it is no correction of the new document");
     }
@@ -192,13 +237,105 @@ class WorkbookUpdateTest {
     }
 
     @Test
-    void anotherDocumentUnderTheSameNameIsNamed() throws IOException {
+    void anotherDocumentUnderTheSameNameGetsItsOwnRow() throws IOException {
         edit(sheet -> cell(sheet, "F2").setCellValue("paid"));
-        var said = update("a Eve 15", "b Fay 16", C);
-        assertEquals(List.of("a Eve 15 paid", "b Fay 16", C), rows());
-        assertTrue(said.contains("still fit: row 2,") && said.contains("their files: row 3]"), said);
-        assertTrue(said.endsWith("of their own: row 2, row 3] COPY"), said);
-        assertTrue(update("a Eve 15", "b Fay 17", C).endsWith("their files: row 3] []"));
+        var said = update("a Ada 15", B, C);
+        assertEquals(List.of("a[EARLIER] Ada 11 paid not in the last run", B, C, "a Ada 15"), rows());
+        assertTrue(said.endsWith("delete its earlier row: row 2]"), said);
+        assertTrue(update("a Ada 15", B, C).endsWith("stay: row 2] []"));
+    }
+
+    @Test
+    void anEarlierRowIsToCheckIfAnotherRowHasItsContent() throws IOException {
+        update(A, "twin Ada 11");
+        assertTrue(update("twin Ada 11").endsWith("same content: row 2] TO_CHECK"));
+        assertEquals("a[TO_CHECK] Ada 11 not in the last run", rows().getFirst());
+    }
+
+    @Test
+    void aValueStaysIfANewAnswerForTheSameContentDiffers() throws IOException {
+        for (int run = 0; run < 2; run++) {
+            assertTrue(update("a Ada 200 Ada11", B, C).endsWith("confirm the rows: C2] TO_CHECK"));
+            assertEquals("a[TO_CHECK] Ada 11[TO_CHECK] a new answer differs from the marked cells", rows().getFirst());
+            assertTrue(note("C2").contains("has 200."), note("C2"));
+        }
+        assertEquals(List.of(), edits());
+        edit(sheet -> cell(sheet, "D2").setCellValue("x"));
+        assertEquals(List.of("a/payer=Ada", "a/total=11"), edits());
+
+        edit(sheet -> cell(sheet, "D2").setBlank());
+        edit(sheet -> cell(sheet, "C2").setCellValue(200));
+        update("a Ada 200 Ada11", B, C);
+        assertEquals("a Ada 200", rows().getFirst());
+    }
+
+    @Test
+    void aRetryReplacesAValueAndItsNoteKeepsTheEarlierOnes() throws IOException {
+        assertTrue(update(WorkbookDrafts.of(table("a Ada 200 Ada11")), REDONE).contains("earlier ones: C2"));
+        update(WorkbookDrafts.of(table("a Ada 300 Ada11")), REDONE);
+        update("a Ada 300 Ada11");
+        update(B);
+        assertEquals("a[EARLIER] Ada 300 not in the last run", rows().getFirst());
+        assertEquals("Earlier value: 200\nEarlier value: 11", note("C2"));
+    }
+
+    @Test
+    void aWorkbookIsCopiedIfTheNoteOfAPersonLeavesNoRoomForAnEarlierValue() throws IOException {
+        edit(sheet -> {
+            var note = sheet.createDrawingPatriarch().createCellComment(new XSSFClientAnchor(0, 0, 0, 0, 2, 1, 4, 3));
+            note.setString("mine");
+        });
+        assertTrue(update(WorkbookDrafts.of(table("a Ada 200 Ada11")), REDONE).endsWith("COPY"));
+        assertEquals("mine", note("C2"));
+    }
+
+    @Test
+    void anElementThatANewAnswerLacksStaysAndAFurtherOneSaysThatItIsNew() throws IOException {
+        create(lines("bolt", "nut"));
+        assertTrue(update(WorkbookDrafts.of(lines("bolt")), StoreState.COMPLETE).endsWith("row 3] TO_CHECK"));
+        assertEquals(List.of(A + " bolt", "a[TO_CHECK] Ada 11 nut a new answer lacks this element"), rows());
+
+        update(WorkbookDrafts.of(lines("bolt", "nut", "pin")), StoreState.COMPLETE);
+        assertEquals(List.of(A + " bolt", A + " nut", A + " pin"), rows());
+        assertEquals("Earlier value: nothing", note("D4"));
+
+        update(WorkbookDrafts.of(lines("bolt", "nut")), REDONE);
+        assertEquals("a[EARLIER] the answer no longer has this element", rows().get(2));
+        assertEquals("Earlier value: pin\nEarlier value: nothing", note("D4"));
+    }
+
+    @Test
+    void theRecordHasNoValues() throws IOException {
+        create(lines("DE02120300000000202051"));
+        edit(sheet -> cell(sheet, "B2").setCellValue("Zoe"));
+        update(WorkbookDrafts.of(lines("DE02120300000000202051")), StoreState.COMPLETE);
+        var record = record().replace("Ada11", "");
+        assertTrue(record.contains("lines.part"), record);
+        assertEquals(List.of(), Stream.of("DE02", "Ada", "Zoe", "\"a\"").filter(record::contains).toList());
+    }
+
+    @Test
+    void aHiddenColumnDoesNotRepeatTheValuesOfVisibleOnes() throws IOException {
+        var own = table(A);
+        create(new OutputTable(own.headings(), own.fields(), own.rows(), 0, false, own.origins(), own.paths(),
+                List.of(new OutputTable.Tab(OutputTable.FIRST_TAB, own, Set.of("payer")))));
+        assertEquals(List.of("a 11"), rows());
+        update(A);
+        assertEquals(List.of("a 11 Ada"), rows(), "the column is added once no other one shows its values");
+    }
+
+    @Test
+    void aTableWithSixteenThousandColumnsIsWrittenAndUpdated() throws IOException {
+        var fields = IntStream.range(0, 16_000).mapToObj(at -> "c" + at).toList();
+        var rows = IntStream.range(0, 3)
+                .mapToObj(row -> fields.stream().map(field -> JsonCells.Cell.of(field + "/" + row)).toList())
+                .toList();
+        var wide = new OutputTable(fields, fields, rows, fields.size(), false, table(A, B, C).origins());
+        create(wide);
+        assertEquals("[] []", update(WorkbookDrafts.of(wide), StoreState.COMPLETE));
+        try (var workbook = XlsxFile.open(file, HEAP)) {
+            assertEquals("c15999/2", workbook.sheet(OutputTable.FIRST_TAB).row(3).value(15_999).text());
+        }
     }
 
     @Test
@@ -216,25 +353,14 @@ class WorkbookUpdateTest {
 
     @Test
     void theRowsOfAListThatIsNoLongerAskedForKeepTheirValues() throws IOException {
-        var fields = List.of("item", "payer", "total", "lines.part");
-        var parts = List.of("bolt", "nut");
-        var rows = parts.stream()
-                .map(part -> Stream.concat(table(A).rows().getFirst().stream(), Stream.of(JsonCells.Cell.of(part)))
-                        .toList())
-                .toList();
-        var origins = parts.stream()
-                .map(part -> new OutputTable.Origin(0, "a", OutputTable.Lookup.NONE, "Ada11",
-                        "/lines/" + parts.indexOf(part), "{\"part\":\"" + part + "\"}", false))
-                .toList();
-        try (var out = Files.newOutputStream(file)) {
-            TableFormat.XLSX.write(new OutputTable(fields, fields, rows, 0, false, origins,
-                    Map.of("payer", "/payer", "total", "/total", "lines.part", "/lines/*/part"), List.of()), out,
-                    _ -> {});
-        }
-        update("a Ada 12", B);
+        create(lines("bolt", "nut"));
+        update(WorkbookDrafts.of(table("a Ada 12 Ada11", B)), REDONE);
         assertEquals(List.of("a Ada 12 bolt", "a Ada 12 nut", B), rows());
         edit(sheet -> cell(sheet, "D3").setCellValue("pin"));
-        assertEquals("{\"part\":\"nut\"}", WorkbookEdits.read(file, HEAP, _ -> {}).getFirst().element());
+        var nut = "{\"part\":\"nut\"}";
+        assertEquals("10785e843c8c", Subject.digests(nut), "the digest of an element is a stored format");
+        assertEquals(nut, WorkbookEdits.read(file, HEAP, _ -> Set.of(nut), _ -> {}).getFirst().element());
+        assertEquals(List.of(), edits(), "the edit waits for an answer that has its element");
     }
 
     @Test
@@ -277,7 +403,7 @@ class WorkbookUpdateTest {
         })));
         var withdrawn = edits();
         assertFalse(withdrawn.isEmpty());
-        update(WorkbookDrafts.of(table(A)), new StoreState(_ -> false, false));
+        update(WorkbookDrafts.of(table(A)), new StoreState(_ -> false, false, true, _ -> false));
         assertEquals(withdrawn, edits());
         update(A);
         assertEquals(List.of(), edits());
@@ -337,14 +463,20 @@ class WorkbookUpdateTest {
     }
 
     /** It was edited in LibreOffice and then updated, and has two stored corrections and a confirmed row. */
-    @Test
-    void theGoldenWorkbookIsUpdated() throws IOException {
-        Files.copy(Path.of("src/test/resources/golden/workbook-1.xlsx"), file, StandardCopyOption.REPLACE_EXISTING);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theGoldenWorkbookIsUpdated(int format) throws IOException {
+        Files.copy(Path.of("src/test/resources/golden/workbook-" + format + ".xlsx"), file, StandardCopyOption.REPLACE_EXISTING);
         edit(sheet -> cell(sheet, "C3").setCellValue(1));
         assertEquals(List.of("in/d.txt/total=1"), edits());
         update(A);
         assertEquals("in/a.txt[EARLIER] Completed 99[CHANGED] C5*2 Ada not in the last run", rows().get(3));
         assertEquals("a 11 C8*2 Ada", rows().get(6));
+        try (var workbook = open()) {
+            var texts = workbook.getSharedStringSource().getSharedStringItems();
+            assertEquals(List.of(), texts.stream().filter(text -> text.getString().startsWith("H4sI")).toList(),
+                    "no earlier record stays among the shared strings");
+        }
     }
 
     @Test

@@ -86,7 +86,6 @@ public record Duplicates(NavigableMap<String, String> originals) {
         originals.forEach((name, item) -> {
             if (byItem.get(item) instanceof ObjectNode original && !byItem.containsKey(name)) {
                 var run = original.deepCopy().put("item", name).put("duplicateOf", item);
-                run.withArrayProperty("warnings").add("the file has the same content as " + item);
                 added.put(name, run.without(List.of("agent", "duration")));
             }
         });

@@ -102,7 +102,8 @@ public record JobOutcome(String phase, String verdict, String detail, boolean in
         }
         count(sum(statuses, status -> ReleasedTexts.failedItems(status.message())), " failed", words);
         var warnings = statuses.stream().flatMap(status -> status.warnings().stream()).toList();
-        count(sum(warnings, ReleasedTexts::itemsToCheck), " to check", words);
+        count(sum(warnings, ReleasedTexts::itemsToCheck) + (ended ? sum(parts, JobOutcome::duplicates) : 0),
+                " to check", words);
         var others = warnings.stream().filter(warning -> ReleasedTexts.itemsToCheck(warning) == 0).distinct().toList();
         countWarnings(others, words);
         var detail = Stream.concat(

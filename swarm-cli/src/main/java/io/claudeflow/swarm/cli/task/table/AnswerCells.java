@@ -135,9 +135,9 @@ final class AnswerCells {
         return origin(pointer, checkedByRow && clean ? Lookup.FOUND : lookup);
     }
 
-    /** The sheet of a list has no warnings, so a doubt about the whole item is left to the first sheet, which explains it. */
+    /** The sheet of a list has no warnings, so a doubt about the whole item is left to the first sheet, which explains it. A duplicate spoils the sums of each sheet. */
     Origin originInList(String pointer, boolean clean) {
-        return origin(pointer, hasAllMarks && clean ? Lookup.FOUND : lookup);
+        return origin(pointer, hasAllMarks && clean && !DuplicateMarks.isMarked(run) ? Lookup.FOUND : lookup);
     }
 
     private Origin origin(String pointer, Lookup outcome) {

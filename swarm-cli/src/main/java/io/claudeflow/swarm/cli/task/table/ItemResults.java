@@ -15,7 +15,6 @@ import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,15 +50,7 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
     }
 
     public StoreState storeState() {
-        var retracted = new HashSet<String>();
-        boolean stored = true;
-        for (var run : runs) {
-            if (run.has(TaskCorrections.RETRACTED)) {
-                retracted.add(RunContents.of(run));
-            }
-            stored &= !run.has(TaskRuns.UNSTORED);
-        }
-        return new StoreState(retracted::contains, stored);
+        return WorkbookRuns.storeState(runs);
     }
 
     public OutputTable table(Consumer<String> warnings) {
@@ -87,6 +78,7 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         corrections.apply(TaskCorrections.read(task, runs, memory, warnings));
         DateMarks.settle(runs);
         DerivedMarks.remove(runs, warnings);
+        DuplicateMarks.add(runs);
         return results;
     }
 

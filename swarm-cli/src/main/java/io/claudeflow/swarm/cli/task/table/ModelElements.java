@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,16 @@ public final class ModelElements {
             }
         });
         return lines.toString();
+    }
+
+    /** Returns the line of each element of each list. */
+    Stream<String> all() {
+        return elementsIn(answer()).map(element -> canonical(element).toString());
+    }
+
+    private static Stream<JsonNode> elementsIn(JsonNode value) {
+        return Stream.concat(value.isArray() ? value.valueStream() : Stream.empty(),
+                value.valueStream().flatMap(ModelElements::elementsIn));
     }
 
     /** Puts a star in place of each index of an array. */

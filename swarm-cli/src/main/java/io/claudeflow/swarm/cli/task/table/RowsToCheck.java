@@ -6,7 +6,9 @@ import io.claudeflow.swarm.documents.source.CheckWarning;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.documents.table.OutputTable.Lookup;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +36,9 @@ public final class RowsToCheck {
         }
         if (table.count(Lookup.TO_CHECK) > 0) {
             lines.add(counted(table, Lookup.TO_CHECK, "to check"));
-            lines.add("To redo one: swarm task retry " + task + " --item "
-                    + Phrases.quoted(items(table, Lookup.TO_CHECK).getFirst())
-                    + (file == null ? "" : " --output " + Phrases.quoted(file.path().toString())));
+            itemToRedo(table).ifPresent(item -> lines.add("To redo one: swarm task retry " + task + " --item "
+                    + Phrases.quoted(item)
+                    + (file == null ? "" : " --output " + Phrases.quoted(file.path().toString()))));
         } else if (table.count(Lookup.FOUND) > 0 && !moreInTheFile) {
             lines.add((lines.isEmpty() ? "No row" : "No other row")
                     + " is to check. A value that was found can still be the wrong one.");
@@ -80,6 +82,21 @@ public final class RowsToCheck {
                 .findFirst()
                 .map(origin -> runs.get(origin.run()).path(TableParts.TASK).asText(task))
                 .orElse(task);
+    }
+
+    /** A new answer does not help the duplicate of a document that has no marks. */
+    private static Optional<String> itemToRedo(OutputTable table) {
+        var toCheck = new HashSet<>(items(table, Lookup.TO_CHECK));
+        var clean = table.origins()
+                .stream()
+                .filter(origin -> !origin.content().isEmpty() && !toCheck.contains(origin.item()))
+                .map(OutputTable.Origin::content)
+                .collect(Collectors.toSet());
+        return table.origins()
+                .stream()
+                .filter(origin -> origin.lookup() == Lookup.TO_CHECK && !clean.contains(origin.content()))
+                .map(OutputTable.Origin::item)
+                .findFirst();
     }
 
     private static String counted(OutputTable table, Lookup lookup, String state) {

@@ -98,7 +98,7 @@ public final class RunContents {
     static void complete(NamedTask task, List<JsonNode> runs, Supplier<MemoryClient> memory) throws IOException {
         var open = runs.stream().filter(run -> run.has("item") && of(run).isEmpty()).toList();
         var resource = task.resource();
-        if (resource == null || open.stream().noneMatch(RunContents::hasFields)) {
+        if (resource == null || open.isEmpty()) {
             return;
         }
         var spec = resource.json().path("spec");

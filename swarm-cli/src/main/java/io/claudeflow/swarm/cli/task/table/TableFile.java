@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A file for the table of a task's items. Its extension chooses the format.
@@ -66,10 +68,14 @@ public record TableFile(Path path, boolean replaces) {
                 "--output: " + problem.orElse("") + "; a .csv or .jsonl file has no such limit");
     }
 
-    /** Returns what people have corrected or confirmed in the file, if it is a workbook that {@link #write} will update. */
-    public List<CellEdit> edits(Terminal terminal) {
+    /**
+     * Returns what people have corrected or confirmed in the file, if it is a workbook that {@link #write} will update.
+     *
+     * @param elements as for {@link WorkbookEdits#read}
+     */
+    List<CellEdit> edits(Function<Set<String>, Set<String>> elements, Terminal terminal) {
         return replaces && isWorkbook()
-                ? WorkbookEdits.read(path, TableSave.heapForAWorkbook(),
+                ? WorkbookEdits.read(path, TableSave.heapForAWorkbook(), elements,
                         warning -> terminal.warn(Phrases.printable(warning)))
                 : List.of();
     }
@@ -99,7 +105,8 @@ public record TableFile(Path path, boolean replaces) {
     }
 
     private boolean save(OutputTable table, StoreState store, String task, Terminal terminal) {
-        try {
+        try (var _ = TableLock.acquire(Files.exists(path) ? path.toRealPath() : path,
+                () -> terminal.say("Waiting for another command, which is writing " + path + "…"))) {
             if (!replaces || !Files.exists(path)) {
                 new TableSave(table, path, path).create(replaces, terminal);
             } else if (Files.size(path) > 0 && table.origins().stream().allMatch(OutputTable.Origin::failed)) {

@@ -98,8 +98,10 @@ public final class TableParts {
         try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, task.swarm()))) {
             var results = ItemResults.uncorrected(task, own, memory, terminal::warn);
             // The digests may follow from the task's inputs, which can give way to those of later tasks.
-            if (needsContents || file != null && file.isWorkbook()
-                    || !TaskCorrections.read(task, own, memory, _ -> {}).isEmpty()) {
+            if (file != null && file.isWorkbook()) {
+                WorkbookRuns.describe(task, own);
+                new TaskCorrections(task, results, memory, terminal::warn).findAllContents();
+            } else if (needsContents || !TaskCorrections.read(task, own, memory, _ -> {}).isEmpty()) {
                 new TaskCorrections(task, results, memory, terminal::warn).findContents();
             }
             if (first == null) {

@@ -157,8 +157,17 @@ public final class TaskCorrections {
         return lines;
     }
 
-    /** Gives the runs without sources the digests of their items. */
+    /** Gives the runs without sources the digests of their items, if one of these runs can be corrected. */
     void findContents() {
+        if (!hasContents && results.runs()
+                .stream()
+                .anyMatch(run -> RunContents.of(run).isEmpty() && RunContents.hasFields(run))) {
+            findAllContents();
+        }
+    }
+
+    /** A workbook also recognizes failed items and plain answers by their contents. */
+    void findAllContents() {
         if (hasContents || !hasMemory(task)) {
             return;
         }

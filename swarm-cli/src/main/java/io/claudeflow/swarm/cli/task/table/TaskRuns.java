@@ -36,6 +36,9 @@ public final class TaskRuns {
         var task = withSubmitter(api, named, runs);
         try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, task.swarm()))) {
             var results = ItemResults.uncorrected(task, runs, memory, terminal::warn);
+            if (file != null && file.isWorkbook()) {
+                WorkbookRuns.describe(task, runs);
+            }
             correct(api, task, results, memory, file, terminal);
             return results;
         }
@@ -47,8 +50,9 @@ public final class TaskRuns {
         var runs = results.runs();
         var corrections = new TaskCorrections(task, results, memory, terminal::warn);
         if (file != null && file.isWorkbook()) {
-            corrections.findContents();
-            if (!storeEdits(corrections, file.edits(terminal), task, api, terminal)) {
+            corrections.findAllContents();
+            var edits = file.edits(contents -> WorkbookRuns.elements(runs, contents), terminal);
+            if (!storeEdits(corrections, edits, task, api, terminal)) {
                 for (int at = 0; at < runs.size(); at++) {
                     StoredRuns.changed(runs, at, ((ObjectNode) runs.get(at)).put(UNSTORED, true));
                 }
@@ -57,6 +61,7 @@ public final class TaskRuns {
         corrections.apply(TaskCorrections.read(task, runs, memory, terminal::warn));
         DateMarks.settle(runs);
         DerivedMarks.remove(runs, terminal::warn);
+        DuplicateMarks.add(runs);
         corrections.summary().forEach(terminal::say);
     }
 

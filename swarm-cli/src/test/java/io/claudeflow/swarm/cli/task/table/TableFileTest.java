@@ -11,6 +11,7 @@ import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.documents.book.StoreState;
 import io.claudeflow.swarm.documents.table.JsonCells.Cell;
 import io.claudeflow.swarm.documents.table.OutputTable;
+import io.claudeflow.swarm.documents.xlsx.XlsxFile;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,6 +23,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,10 +41,15 @@ class TableFileTest {
 
     /** Writes a row for each payer, and returns what the command says. The item of an empty payer has failed. */
     private static String write(Path file, String... payers) {
+        return write(file, 0, payers);
+    }
+
+    /** @param first the number in the name of the first item */
+    private static String write(Path file, int first, String... payers) {
         var rows = new ArrayList<List<Cell>>();
         var origins = new ArrayList<OutputTable.Origin>();
         for (var payer : payers) {
-            var item = rows.size() + ".pdf";
+            var item = (first + rows.size()) + ".pdf";
             origins.add(
                     new OutputTable.Origin(rows.size(), item, OutputTable.Lookup.NONE, "", "", "", payer.isEmpty()));
             rows.add(List.of(Cell.of(item), Cell.of(payer), Cell.of(payer.isEmpty() ? "refused" : "")));
@@ -50,7 +59,7 @@ class TableFileTest {
         var out = new PrintStream(said, true, UTF_8);
         new TableFile(file).write(
                 new OutputTable(fields, fields, rows, 0, false, origins, Map.of("payer", "/payer"), List.of()),
-                new StoreState(_ -> false, true), "t",
+                StoreState.COMPLETE, "t",
                 new Terminal(out, out, false, false, 24, 80));
         return said.toString(UTF_8);
     }
@@ -99,6 +108,22 @@ class TableFileTest {
             Files.writeString(sheet, Files.readString(sheet).replace("<autoFilter ref=\"", "<autoFilter ref=\"?"));
         }
         assertTrue(write(file, "Ada", "Bob").contains("is kept as"));
+    }
+
+    @Test
+    void concurrentUpdatesOfAWorkbookKeepAllRows() throws IOException {
+        var file = folder.resolve("t.xlsx");
+        try (var commands = Executors.newFixedThreadPool(4)) {
+            IntStream.range(0, 4)
+                    .mapToObj(command -> CompletableFuture.runAsync(() -> write(file, 2 * command, "Ada", "Bob"),
+                            commands))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        try (var workbook = XlsxFile.open(file, Long.MAX_VALUE); var files = Files.list(folder)) {
+            assertEquals(1 + 8, workbook.sheet(OutputTable.FIRST_TAB).rows().size());
+            assertEquals(List.of(file), files.toList(), "there is neither a copy nor a lock file");
+        }
     }
 
     @Test

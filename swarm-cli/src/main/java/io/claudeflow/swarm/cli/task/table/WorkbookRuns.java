@@ -1,0 +1,74 @@
+package io.claudeflow.swarm.cli.task.table;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.cli.task.correction.Answers;
+import io.claudeflow.swarm.documents.book.StoreState;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What the update of a workbook has to know about the runs of a table, beside their values. */
+final class WorkbookRuns {
+    /** The field of a run for which a retry has asked for a new answer. */
+    private static final String REDONE = "redone";
+    private static final String OF_SCRIPT = "ofScript";
+
+    private WorkbookRuns() {}
+
+    /** Notes in the runs of one task what only that task says. */
+    static void describe(NamedTask task, List<JsonNode> runs) {
+        var resource = task.resource();
+        if (resource == null) {
+            return;
+        }
+        var spec = resource.json().path("spec");
+        boolean ofScript = !spec.findValuesAsText("executor").contains("llm");
+        var named = spec.at("/rerun/items").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        for (var run : runs) {
+            var subtask = run.path("subtask").asText();
+            var item = run.path("duplicateOf").asText(run.path("item").asText());
+            if (ofScript) {
+                ((ObjectNode) run).put(OF_SCRIPT, true);
+            } else if (spec.at("/rerun/all").asBoolean() || named.contains(item) || named.contains(subtask)
+                    || named.contains(subtask + "/" + item)) {
+                ((ObjectNode) run).put(REDONE, true);
+            }
+        }
+    }
+
+    static StoreState storeState(List<JsonNode> runs) {
+        var retracted = new HashSet<String>();
+        var redone = new HashSet<String>();
+        boolean stored = true;
+        boolean ofModel = true;
+        for (var run : runs) {
+            if (run.has(TaskCorrections.RETRACTED)) {
+                retracted.add(RunContents.of(run));
+            }
+            if (run.has(REDONE) || hasCorrectedList(run)) {
+                redone.add(RunContents.of(run));
+            }
+            stored &= !run.has(TaskRuns.UNSTORED);
+            ofModel &= !run.has(OF_SCRIPT);
+        }
+        return new StoreState(retracted::contains, stored, ofModel, redone::contains);
+    }
+
+    private static boolean hasCorrectedList(JsonNode run) {
+        return CorrectedRun.isCorrected(run) && run.at("/sources/values")
+                .propertyStream()
+                .anyMatch(value -> value.getValue().has("was") && (value.getValue().path("was").isArray()
+                        || Answers.read(run.path("result").asText()).at(value.getKey()).isArray()));
+    }
+
+    /** Returns the {@linkplain ModelElements names} of all elements in the answers for these contents. */
+    static Set<String> elements(List<JsonNode> runs, Set<String> contents) {
+        return runs.stream()
+                .filter(run -> contents.contains(RunContents.of(run)))
+                .flatMap(run -> new ModelElements(run).all())
+                .collect(Collectors.toSet());
+    }
+}
