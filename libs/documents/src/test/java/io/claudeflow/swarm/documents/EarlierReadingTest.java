@@ -22,6 +22,15 @@ class EarlierReadingTest {
     private static final String GERMAN = "Rechnung für die Bäckerei Müller über 238 Euro, fällig im März. Mit freundlichen Grüßen";
     private static final String GUESSED = "the file is not Unicode, and was read as Windows-1252";
 
+    private static final String SHEET = """
+            <?xml version="1.0" encoding="UTF-8"?>
+            <office:document xmlns:office="urn:oasis:names:tc:opendocument:xmlns:office:1.0"
+             xmlns:table="urn:oasis:names:tc:opendocument:xmlns:table:1.0" xmlns:text="urn:oasis:names:tc:opendocument:xmlns:text:1.0"
+             office:mimetype="application/vnd.oasis.opendocument.spreadsheet"><office:body><office:spreadsheet><table:table><table:table-row>
+            <table:table-cell office:value-type="float" office:value="1234.56"><text:p>%s</text:p></table:table-cell>
+            </table:table-row></table:table></office:spreadsheet></office:body></office:document>
+            """;
+
     private static FileVersion file(String text, String charset) {
         return FileVersion.of(text.getBytes(Charset.forName(charset)));
     }
@@ -78,7 +87,10 @@ class EarlierReadingTest {
 
     @Test
     void anAnswerIsToCheckIfItsCellsMayHaveShownFewerDigits() throws IOException {
-        assertTrue(warning("a.xlsx", withNumber(new XSSFWorkbook(), 1234.56, "#,##0")).contains("rounded"));
+        assertTrue(warning("a.xlsx", withNumber(new XSSFWorkbook(), 1234.56, "#,##0")).contains("cells show"));
+        assertTrue(warning("a.xlsx", withNumber(new XSSFWorkbook(), 45_274, "d-mmm")).contains("cells show"));
+        assertTrue(warning("a.fods", file(SHEET.formatted("1,235"), "UTF-8")).contains("cells show"));
+        assertEquals("", warning("a.fods", file(SHEET.formatted("1,234.56"), "UTF-8")));
         assertTrue(warning("a.xls", withNumber(new HSSFWorkbook(), 1234.56, "#,##0")).contains("rounded"));
         assertEquals("", warning("a.xlsx", withNumber(new XSSFWorkbook(), 1234.5, "#,##0.00")));
         assertEquals("", warning("a.xlsx", withNumber(new XSSFWorkbook(), 0.19, "0%")));

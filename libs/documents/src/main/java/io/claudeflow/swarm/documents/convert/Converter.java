@@ -44,8 +44,9 @@ final class Converter {
                 case MISREAD_SECTIONS -> {
                     try (var sections = new SectionWriter(output)) {
                         var misreadings = new Misreadings();
-                        var _ = new ItemContent(folder, sections, misreadings).read(request.name(), input);
-                        yield Conversion.Reply.of("", sections.sections(), misreadings.effects());
+                        var content = new ItemContent(folder, sections, misreadings);
+                        var _ = content.read(request.name(), input);
+                        yield Conversion.Reply.of("", sections.sections(), misreadings.effects(content.changes()));
                     }
                 }
                 case PDF_CHECK -> Conversion.Reply.of(Document.PDF, PdfFiles.prepare(input, output), warnings);

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.documents.convert;
 
 import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.documents.sheet.CellValue;
+import io.claudeflow.swarm.documents.sheet.ExactFormats;
 import io.claudeflow.swarm.documents.sheet.Sheet;
 import io.claudeflow.swarm.documents.sheet.Workbook;
 import java.io.IOException;
@@ -9,9 +10,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import org.apache.poi.ss.usermodel.DataFormatter;
 import org.apache.tika.mime.MediaType;
 
 /**
@@ -23,10 +22,17 @@ final class Misreadings implements ItemContent.Observer {
     private static final int MAX_ESCAPES = 100_000;
 
     private final Set<String> effects = new LinkedHashSet<>();
-    private final DataFormatter excel = new DataFormatter(Locale.US);
+    private final ExactFormats exact = new ExactFormats(false);
 
-    /** Each one continues a sentence that begins with "the model". */
-    List<String> effects() {
+    /**
+     * Each one continues a sentence that begins with "the model".
+     *
+     * @param changes those that the readers have noticed themselves
+     */
+    List<String> effects(Set<ReadingChange> changes) {
+        if (changes.contains(ReadingChange.ROUNDED_NUMBERS)) {
+            effects.add(ReadingChange.ROUNDED_NUMBERS.effect);
+        }
         return List.copyOf(effects);
     }
 
@@ -44,7 +50,7 @@ final class Misreadings implements ItemContent.Observer {
         } else if (subtype.contains("presentationml") && hasMovedSlides(file)) {
             effects.add("may have got the slides in another order");
         } else if (subtype.matches(OfficeText.WORKBOOK) && hasRoundedNumbers(file)) {
-            effects.add("got numbers rounded as their cells show them");
+            effects.add(ReadingChange.ROUNDED_NUMBERS.effect);
         }
     }
 
@@ -91,14 +97,6 @@ final class Misreadings implements ItemContent.Observer {
                 .values()
                 .stream()
                 .anyMatch(value -> value instanceof CellValue.Numeric number
-                        && !number.format().matches("(?is)@|.*General.*")
-                        && number.digits()
-                                .filter(all -> !significant(all).equals(
-                                        significant(excel.formatRawCellContents(number.value(), -1, number.format()))))
-                                .isPresent());
-    }
-
-    private static String significant(String number) {
-        return number.replaceAll("E[-+]?\\d+|\\D", "").replaceAll("^0+|0+$", "");
+                        && !number.shown().equals(exact.formatRawCellContents(number.value(), -1, number.format())));
     }
 }

@@ -117,7 +117,7 @@ final class OfficeXml {
         }
         numbering.rewrite(xml);
         OpenDocumentXml.showForm(xml, warnings);
-        OpenDocumentXml.restoreDigits(xml);
+        OpenDocumentXml.restoreDigits(xml, warnings);
         OpenDocumentXml.rewrite(xml);
         OpenDocumentXml.markHiddenText(xml, warnings);
         OpenDocumentXml.markHiddenCells(xml, warnings);

@@ -35,14 +35,19 @@ final class OpenDocumentXml {
     }
 
     /** The text of a cell has its number as the format rounds it. */
-    static void restoreDigits(Document xml) {
+    static void restoreDigits(Document xml, Findings findings) {
         for (var cell : OfficeXml.all(xml, "table-cell")) {
             var type = cell.getAttributeNS(OFFICE, "value-type");
             var value = cell.getAttributeNS(OFFICE, "value");
             if (type.matches("float|currency|percentage") && value.matches("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?")) {
-                OfficeXml.child(cell, "p")
-                        .ifPresent(text -> text.setTextContent(ExactDigits.restore(text.getTextContent(),
-                                Double.parseDouble(value), type.equals("percentage"))));
+                OfficeXml.child(cell, "p").ifPresent(text -> {
+                    var shown = text.getTextContent();
+                    var exact = ExactDigits.restore(shown, Double.parseDouble(value), type.equals("percentage"));
+                    text.setTextContent(exact);
+                    if (!exact.equals(shown)) {
+                        findings.changed(ReadingChange.ROUNDED_NUMBERS);
+                    }
+                });
             }
         }
     }
