@@ -81,7 +81,7 @@ class LanguageModelIT {
     @Test
     void aCallWaitsForApprovalWithoutAnAgentAndTheConversationCanBeRead(@TempDir Path folder) {
         var file = folder.resolve("made");
-        llm.create(LlmSwarm.task("careful", "executor: llm, tools: [shell], approve: [shell]",
+        llm.create(LlmSwarm.task("careful", "executor: llm, tools: [shell], approve: [shell], sandbox: false",
                 call("shell", Map.of("command", "echo first >> " + file)) + "\n"
                         + call("shell",
                                 Map.of("command", "echo second >> " + file + "; cat " + file + "; seq 5000 >&2"))
@@ -214,7 +214,7 @@ class LanguageModelIT {
         provider.model = turn -> turn.outputs().isEmpty()
                 ? ScriptedProvider.followPrompt(turn)
                 : "FAIL 429 insufficient_quota";
-        var failed = llm.run("quota", "executor: llm, tools: [shell], retries: {limit: 0}",
+        var failed = llm.run("quota", "executor: llm, tools: [shell], sandbox: false, retries: {limit: 0}",
                 call("shell", Map.of("command", "echo ran >> " + folder.resolve("runs"))), "SAY done");
         assertTrue(failed.path("message").asText().contains("quota or credit is spent"), failed::toString);
         followPrompts();

@@ -117,7 +117,8 @@ class LlmClientsIT {
             default -> "SAY " + String.join("\n", turn.outputs());
         };
         try {
-            llm.create(LlmSwarm.task(server, "executor: llm, tools: [shell, memory, " + server + "]", "Read page a."));
+            llm.create(LlmSwarm.task(server, "executor: llm, sandbox: false, tools: [shell, memory, " + server + "]",
+                    "Read page a."));
             assertTrue(llm.asks(server, "").contains(server + ".delete with {\"page\":\"all\"}"));
             assertFalse(Files.exists(deleted));
             llm.command("task approve " + server);

@@ -57,7 +57,7 @@ class LlmFaultsIT {
             return ScriptedProvider.followPrompt(turn);
         };
         var effect = "cd " + folder + "; seq 5000; echo %s >> effects";
-        llm.create(LlmSwarm.task(name, "executor: llm, tools: [shell]", String.join("\n",
+        llm.create(LlmSwarm.task(name, "executor: llm, tools: [shell], sandbox: false", String.join("\n",
                 call("shell", Map.of("command", effect.formatted("a"))),
                 call("shell",
                         Map.of("command",

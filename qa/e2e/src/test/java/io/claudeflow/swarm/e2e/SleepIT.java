@@ -48,7 +48,7 @@ class SleepIT {
             // An agent with a process of its own cannot tell a sleep from a pause of itself alone, and has to kill such a step.
             var onLost = isolation.equals("thread") ? ", retries: {onLost: never}" : "";
             llm.create(LlmSwarm.task("script", TIMEOUT + onLost, command.formatted("script"))
-                    + LlmSwarm.task("shell", TIMEOUT + ", executor: llm, tools: [shell]",
+                    + LlmSwarm.task("shell", TIMEOUT + ", executor: llm, tools: [shell], sandbox: false",
                             ScriptedProvider.shell(command.formatted("shell")) + "\nSAY LAST")
                     + LlmSwarm.task("call", TIMEOUT + ", executor: llm", "SAY answered"));
             Awaitility.await("both commands and the call")

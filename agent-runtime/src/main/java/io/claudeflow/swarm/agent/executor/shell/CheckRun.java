@@ -140,9 +140,14 @@ final class CheckRun {
                 : lacking ? TestFinding.CHECK_LACKS_DEPENDENCY : TestFinding.CHECK_FAILED;
     }
 
-    /** A task with {@code network: false} has chosen to go on without the network. */
+    /**
+     * A task with {@code network: false} has chosen to go on without the network. With a patch, only the end of the output counts, where test runners list
+     * the failures. Tests that pass may log errors of the network too, and must not keep a candidate from its repair.
+     */
     private boolean warnOfNetwork(StepCommands.Exit exit) {
-        var line = launch.networkNeed(exit).filter(_ -> request.fields().network() == null);
+        var line = launch.offline() && !exit.succeeded() && request.fields().network() == null
+                ? NetworkNeed.shownBy(files.isBaseline() ? exit.output().excerpt() : exit.output().tail())
+                : Optional.<String>empty();
         line.ifPresent(cause -> output.warn("the check seems to need the network, which the sandbox closes: " + cause));
         return line.isPresent();
     }

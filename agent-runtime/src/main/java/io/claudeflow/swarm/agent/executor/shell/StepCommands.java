@@ -139,7 +139,14 @@ final class StepCommands {
                             + name + " is lost");
         }
         if (strays > 0 && why == null) {
-            listener.output().warn("the " + name + " left " + strays + " processes behind; they were ended");
+            var sentence = "the " + name + " left " + strays + " processes behind; they were ended";
+            // Build tools leave their daemons, and a check has no use for these once it has its exit code.
+            var files = request.inputs().files();
+            if (files != null && files.isCheck()) {
+                say(sentence);
+            } else {
+                listener.output().warn(sentence);
+            }
         }
         return new Exit(exit, why, output, out.masked());
     }

@@ -37,7 +37,7 @@ paths:
               least: {value: {task: "echo hello"}}
               prompt:
                 value:
-                  task: How many percent of the root file system are used?
+                  task: How many percent of the numbers below 1000 are prime?
                   executor: llm
                   tools: [shell]
                   approve: [shell]

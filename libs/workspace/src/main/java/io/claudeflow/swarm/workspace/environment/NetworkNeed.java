@@ -32,6 +32,8 @@ public final class NetworkNeed {
             // A database of the machine, through its socket file.
             "on socket \"[^\"]*\\.s\\.PGSQL", "Unix domain socket \"[^\"]*\\.s\\.PGSQL",
             "connect to local (MySQL )?server through socket"));
+    /** Maven goes on after these lines, for example when it cannot look for a newer snapshot. */
+    private static final Pattern PASSING_REMARK = Pattern.compile("\\s*\\[(WARNING|INFO)] ");
     private static final Pattern REFUSED = Pattern
             .compile("(?i)connection (to \\S+ )?refused|ECONNREFUSED|Connect call failed|(Failed to|Can't) connect to");
     private static final Pattern PORT = Pattern.compile("(?:[\\w\\]]:|\\bport[ =]|', )(\\d{2,5})\\b");
@@ -54,6 +56,7 @@ public final class NetworkNeed {
 
     static Optional<String> shownBy(String output, IntPredicate machineListensOn) {
         return output.lines()
+                .filter(line -> !PASSING_REMARK.matcher(line).lookingAt())
                 .filter(line -> NO_NETWORK.matcher(line).find() || REFUSED.matcher(line).find() && PORT.matcher(line)
                         .results()
                         .anyMatch(port -> machineListensOn.test(Integer.parseInt(port.group(1)))))

@@ -25,6 +25,7 @@ class NetworkNeedTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Error: connect ECONNREFUSED 127.0.0.1:3000", "assert port == 5432",
+        "[WARNING] Cannot access central in offline mode and the artifact has not been downloaded from it before.",
         "ConnectionRefusedError: [Errno 111] Connection refused", "PermissionError: [Errno 13] Permission denied"})
     void aFailureThatAPatchMayFixIsNoNeed(String line) {
         assertEquals(Optional.empty(), need(line));
