@@ -210,9 +210,10 @@ public final class ExtractDocuments implements Closeable {
         if (!seen.add(real)) {
             return;
         }
-        if (WrittenTable.matches(real)) {
+        boolean isOutput = output != null && Files.exists(output) && Files.isSameFile(real, output);
+        if (WrittenTable.matches(real) || isOutput && Files.size(real) == 0) {
             leaveOut("the tables of earlier runs", name);
-        } else if (output != null && Files.exists(output) && Files.isSameFile(real, output) && Files.size(real) > 0) {
+        } else if (isOutput) {
             throw invalid("--output would replace the document " + name + "; give it another name");
         } else if (isZip(name)) {
             addZip(real, name);

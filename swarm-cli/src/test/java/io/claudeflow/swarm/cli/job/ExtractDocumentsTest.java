@@ -24,11 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ExtractDocumentsTest {
     private final Path root;
+    private Path output;
     private List<String> notices = List.of();
     private List<String> failures = List.of();
 
     ExtractDocumentsTest(@TempDir Path root) {
         this.root = root;
+        output = root.resolve("here/out.csv");
     }
 
     @Test
@@ -106,8 +108,14 @@ class ExtractDocumentsTest {
         assertRefused("would replace the document out.csv", ".");
     }
 
+    @Test
+    void anEmptyOutputIsNoDamagedDocument() throws IOException {
+        output = write("here/out.xlsx", "");
+        assertEquals(List.of(), items("."));
+    }
+
     private List<String> items(String... inputs) throws IOException {
-        try (var documents = new ExtractDocuments(root.resolve("here"), root.resolve("here/out.csv"))) {
+        try (var documents = new ExtractDocuments(root.resolve("here"), output)) {
             documents.addAll(List.of(inputs));
             failures = documents.files().entrySet().stream().flatMap(file -> failure(file.getKey(), file.getValue())).toList();
             notices = documents.notices();
