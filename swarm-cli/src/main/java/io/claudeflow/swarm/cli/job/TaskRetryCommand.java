@@ -95,7 +95,9 @@ public final class TaskRetryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         MaxCost.check(maxCost);
-        var table = output == null ? null : new TableFile(context.resolve(output));
+        var table = output == null
+                ? null
+                : new TableFile(context.resolve(output), true, item -> all || items.contains(item));
         try (var api = where.api(context)) {
             var task = where.named(api, name);
             var retry = retry(task);

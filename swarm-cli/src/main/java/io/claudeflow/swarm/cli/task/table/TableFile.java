@@ -19,13 +19,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A file for the table of a task's items. Its extension chooses the format.
  *
  * @param replaces whether the table may take the place of an existing file
+ * @param redone whether the command has asked for a new answer for the item or the subtask with a name, so that a workbook takes that answer
  */
-public record TableFile(Path path, boolean replaces) {
+public record TableFile(Path path, boolean replaces, Predicate<String> redone) {
     /** With this name, a terminal gets aligned columns, and a pipe gets CSV. */
     public static final String STANDARD_OUTPUT = "-";
 
@@ -41,6 +43,10 @@ public record TableFile(Path path, boolean replaces) {
             Usage.require(!EarlierFile.isReadOnly(path),
                     "--output: " + path + " is read-only; allow writing to it, or choose another name");
         }
+    }
+
+    public TableFile(Path path, boolean replaces) {
+        this(path, replaces, _ -> false);
     }
 
     public TableFile(Path path) {

@@ -99,7 +99,7 @@ public final class TableParts {
             var results = ItemResults.uncorrected(task, own, memory, terminal::warn);
             // The digests may follow from the task's inputs, which can give way to those of later tasks.
             if (file != null && file.isWorkbook()) {
-                WorkbookRuns.describe(task, own);
+                WorkbookRuns.describe(task, own, file);
                 new TaskCorrections(task, results, memory, terminal::warn).findAllContents();
             } else if (needsContents || !TaskCorrections.read(task, own, memory, _ -> {}).isEmpty()) {
                 new TaskCorrections(task, results, memory, terminal::warn).findContents();

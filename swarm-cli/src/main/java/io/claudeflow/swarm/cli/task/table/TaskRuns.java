@@ -37,7 +37,7 @@ public final class TaskRuns {
         try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, task.swarm()))) {
             var results = ItemResults.uncorrected(task, runs, memory, terminal::warn);
             if (file != null && file.isWorkbook()) {
-                WorkbookRuns.describe(task, runs);
+                WorkbookRuns.describe(task, runs, file);
             }
             correct(api, task, results, memory, file, terminal);
             return results;

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the update of a workbook has to know about the runs of a table, beside their values. */
 final class WorkbookRuns {
@@ -18,22 +19,17 @@ final class WorkbookRuns {
 
     private WorkbookRuns() {}
 
-    /** Notes in the runs of one task what only that task says. */
-    static void describe(NamedTask task, List<JsonNode> runs) {
+    /** Notes in the runs of one task what only that task and the command know. */
+    static void describe(NamedTask task, List<JsonNode> runs, TableFile file) {
         var resource = task.resource();
-        if (resource == null) {
-            return;
-        }
-        var spec = resource.json().path("spec");
-        boolean ofScript = !spec.findValuesAsText("executor").contains("llm");
-        var named = spec.at("/rerun/items").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        boolean ofScript = resource != null
+                && !resource.json().path("spec").findValuesAsText("executor").contains("llm");
         for (var run : runs) {
             var subtask = run.path("subtask").asText();
-            var item = run.path("duplicateOf").asText(run.path("item").asText());
+            var item = run.path("item").asText();
             if (ofScript) {
                 ((ObjectNode) run).put(OF_SCRIPT, true);
-            } else if (spec.at("/rerun/all").asBoolean() || named.contains(item) || named.contains(subtask)
-                    || named.contains(subtask + "/" + item)) {
+            } else if (Stream.of(item, subtask, subtask + "/" + item).anyMatch(file.redone())) {
                 ((ObjectNode) run).put(REDONE, true);
             }
         }
