@@ -59,7 +59,8 @@ public final class RowsToCheck {
 
     /** The task's warning has the number of items, and ends with the reason of one of them. */
     private static boolean isOutdated(String warning, String heading, List<JsonNode> runs) {
-        if (!warning.startsWith(heading)) {
+        // The step that combines the answers may have a doubt of its own, which is no count.
+        if (!warning.matches("(?s)" + heading + "\\d+ of .*")) {
             return false;
         }
         var reasons = runs.stream()

@@ -60,7 +60,7 @@ class DerivedMarksTest {
         assertLinesMatch(List.of("19 of the 20 values of mood were not found, .*"), warnings);
         var count = "to check: 20 of 20 files, such as file 0.pdf: mood was not found in the document";
         assertEquals(List.of(count), RowsToCheck.outdated(
-                List.of(count, "to check: 2 of 20 files, such as file 5.pdf: mood: it is too long", "other"), runs));
+                List.of(count, "to check: 2 of 20 files, such as file 5.pdf: mood: it is too long", "to check: the model got 40 % of its prompt"), runs));
     }
 
     @Test
