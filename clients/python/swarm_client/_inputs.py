@@ -17,7 +17,11 @@ from ._files import StrPath, listed
 Rules = list[tuple[Path, GitIgnoreSpec]]
 
 #: These are left out unless git tracks them.
-USUAL = GitIgnoreSpec.from_lines([".env", ".env.*", ".envrc", "node_modules/", ".venv/", "__pycache__/", ".DS_Store"])
+USUAL = GitIgnoreSpec.from_lines([
+    ".env", ".env[._-]*", "*.env", "!go.env", "!*.env/", "!.env*.example", "!.env*.sample", "!.env*.template", "!.env*.dist", ".envrc", ".dev.vars",
+    ".npmrc", ".pypirc", ".netrc", ".git-credentials", ".pgpass", "**/.aws/credentials", "id_rsa", "id_dsa", "id_ecdsa", "id_ed25519",
+    "node_modules/", ".venv/", "__pycache__/", ".DS_Store",
+])
 
 
 def files(paths: StrPath | Iterable[StrPath]) -> dict[str, Path]:

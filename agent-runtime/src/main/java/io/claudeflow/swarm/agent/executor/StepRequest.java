@@ -4,6 +4,7 @@ import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param scriptApi        address and token of the agent's script API
  * @param inputs runs before the script starts
  * @param llm null unless the executor is llm
- * @param mask hides the values of Secrets in what the step prints
+ * @param masks supplies the {@link #mask}, which grows as the step finds secrets in its files
  */
 public record StepRequest(String task, String namespace, String taskUid, int attempt, String agent, String script,
         Map<String, String> parameters, Map<String, String> environment, Limits limits, int lastPercent,
         String traceparent, ScriptApiAccess scriptApi, StepInputs inputs,
-        @Nullable LlmStep llm, SecretMask mask, AgentFields fields) {
+        @Nullable LlmStep llm, Supplier<SecretMask> masks, AgentFields fields) {
     public StepRequest {
         parameters = Map.copyOf(parameters);
         environment = Map.copyOf(environment);
@@ -39,16 +40,21 @@ public record StepRequest(String task, String namespace, String taskUid, int att
             Map<String, String> parameters, Map<String, String> environment, Limits limits, int lastPercent,
             String traceparent, ScriptApiAccess scriptApi, StepInputs inputs) {
         this(task, namespace, taskUid, attempt, agent, script, parameters, environment, limits, lastPercent,
-                traceparent, scriptApi, inputs, null, SecretMask.NONE, AgentFields.NONE);
+                traceparent, scriptApi, inputs, null, () -> SecretMask.NONE, AgentFields.NONE);
+    }
+
+    /** Hides the secrets in what the step prints. */
+    public SecretMask mask() {
+        return masks.get();
     }
 
     /** A copy with additional variables, which override existing ones. */
     public StepRequest with(Map<String, String> variables) {
-        return with(variables, mask);
+        return with(variables, masks);
     }
 
     /** The same, with another mask. */
-    public StepRequest with(Map<String, String> variables, SecretMask secrets) {
+    public StepRequest with(Map<String, String> variables, Supplier<SecretMask> secrets) {
         var all = new HashMap<>(environment);
         all.putAll(variables);
         return new StepRequest(task, namespace, taskUid, attempt, agent, script, parameters, all, limits, lastPercent,

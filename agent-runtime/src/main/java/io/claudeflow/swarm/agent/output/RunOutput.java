@@ -25,6 +25,8 @@ public final class RunOutput {
     private final Consumer<String> log;
     private final ServiceWaits waits;
     private volatile SecretMask mask = SecretMask.NONE;
+    private volatile SecretMask fileSecrets = SecretMask.NONE;
+    private volatile boolean hasCalledModel;
     private volatile String longSources = "";
     private boolean repeatsStep;
     private @Nullable Text text;
@@ -57,6 +59,32 @@ public final class RunOutput {
 
     public SecretMask mask() {
         return mask;
+    }
+
+    /**
+     * Masks secrets of the step's files in all further requests to a model.
+     *
+     * @param inAllTexts whether they are also masked in all other texts
+     */
+    public synchronized void addFileSecrets(SecretMask secrets, boolean inAllTexts) {
+        fileSecrets = fileSecrets.and(secrets);
+        if (inAllTexts) {
+            mask = mask.and(secrets);
+        }
+    }
+
+    public SecretMask fileSecrets() {
+        return fileSecrets;
+    }
+
+    /** Returns the mask for a request of the step's script to a model, and notes that there has been one. */
+    public SecretMask maskForModel() {
+        hasCalledModel = true;
+        return fileSecrets;
+    }
+
+    public boolean hasCalledModel() {
+        return hasCalledModel;
     }
 
     /** Writes a sentence to the step's log only. */

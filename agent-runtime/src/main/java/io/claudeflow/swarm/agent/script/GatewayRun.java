@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.script;
 
 import io.claudeflow.swarm.agent.output.ServiceWaits;
+import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -19,6 +20,7 @@ public final class GatewayRun {
     private final ServiceWaits waits;
     private @Nullable String budgetSpent;
     private AgentModel.@Nullable Choice began;
+    private Supplier<SecretMask> secrets = () -> SecretMask.NONE;
     private long attachmentTokens;
     private String modelName = "";
     private @Nullable AgentModel model;
@@ -34,6 +36,15 @@ public final class GatewayRun {
 
     public ServiceWaits waits() {
         return waits;
+    }
+
+    /** @param mask is asked for each request of the run's script */
+    public void maskRequests(Supplier<SecretMask> mask) {
+        secrets = mask;
+    }
+
+    public SecretMask maskOfRequest() {
+        return secrets.get();
     }
 
     public StepKey step() {

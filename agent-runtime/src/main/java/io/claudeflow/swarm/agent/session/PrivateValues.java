@@ -57,6 +57,6 @@ final class PrivateValues {
         variables.putAll(request.environment());
         variables.putAll(found.getPlainMap());
         variables.putAll(found.getSecretsMap());
-        return request.with(variables, output.mask());
+        return request.with(variables, output::mask);
     }
 }

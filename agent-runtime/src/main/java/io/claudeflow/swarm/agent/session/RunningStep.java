@@ -107,6 +107,7 @@ final class RunningStep implements ScriptCalls {
                 assign.getEnvironmentMap().get(AgentVariables.LAST_FAILURE));
         this.gateway = new GatewayRun(key, trace.header(),
                 activity::asked, activity::answered, output.waits());
+        gateway.maskRequests(output::maskForModel);
         this.token = tools.runTokens().admit(this);
         var scriptApi = new ScriptApiAccess(tools.url().get(), token);
         this.pages = new ResultPages(context, step, out);

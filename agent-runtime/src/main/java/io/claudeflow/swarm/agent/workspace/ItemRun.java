@@ -135,6 +135,12 @@ public final class ItemRun {
         return ownFile != null && !namesInput;
     }
 
+    /** The path of the file that other items do not get; null: there is none. Call it after {@link #select}. */
+    @Nullable
+    String ownPath() {
+        return item != null && (item.file() != null || namesInput && settings.isolated() != null) ? item.text() : null;
+    }
+
     /** The inputs that this step gets. */
     NavigableMap<String, FileVersion> select(NavigableMap<String, FileVersion> inputs) throws IOException {
         var own = isItem() ? item() : null;

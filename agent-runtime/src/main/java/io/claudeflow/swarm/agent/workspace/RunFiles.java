@@ -3,7 +3,6 @@ package io.claudeflow.swarm.agent.workspace;
 import io.claudeflow.swarm.agent.artifact.ArchiveClient;
 import io.claudeflow.swarm.agent.artifact.RunArtifacts;
 import io.claudeflow.swarm.agent.output.RunOutput;
-import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
@@ -64,6 +63,7 @@ public final class RunFiles implements AutoCloseable {
     private final RunOutput output;
     private final ItemRun items;
     private final PatchReports reports;
+    private final StepSecrets secrets;
     private final Changes earlier = new Changes();
     private final List<String> conflicts = new ArrayList<>();
     private List<String> droppedEdits = List.of();
@@ -78,6 +78,7 @@ public final class RunFiles implements AutoCloseable {
         workspace = Workspace.of(assign.getWorkspace());
         earlierSubtasks = assign.getArtifactSourcesList();
         isConversation = assign.hasLlm();
+        secrets = new StepSecrets(key.taskUid(), isConversation || StepKey.isOfVote(key.path()), output);
         items = new ItemRun(assign, sources, memory, output);
         artifactPaths = assign.getArtifactsList();
         artifacts = new RunArtifacts(memory, key, assign.getArtifactsList(), earlierSubtasks, output);
@@ -94,6 +95,10 @@ public final class RunFiles implements AutoCloseable {
 
     public Workspace workspace() {
         return workspace;
+    }
+
+    public StepSecrets secrets() {
+        return secrets;
     }
 
     public ItemRun items() {
@@ -128,6 +133,7 @@ public final class RunFiles implements AutoCloseable {
     public NavigableMap<String, FileVersion> base() throws IOException {
         if (base == null) {
             inputs = items.select(sources.read(workspace.inputs()));
+            secrets.searchInputs(inputs, items.ownPath());
             var files = inputs;
             for (var archive : earlierChanges()) {
                 conflicts.addAll(earlier.add(Changes.of(sources.stored(archive))));
@@ -279,12 +285,15 @@ public final class RunFiles implements AutoCloseable {
                     || isConversation && memory.available() && key.path().isEmpty()) {
                 var artifactFiles = artifacts.find(copy.folder().root());
                 var changes = copy.changesWithout(artifactFiles);
+                if (isConversation || output.hasCalledModel()) {
+                    MaskedEdits.restore(changes, output.mask().and(output.fileSecrets()));
+                }
                 var forbidden = changes.paths()
                         .stream()
                         .filter(FolderScan.matcher(Objects.requireNonNullElse(protect, List.of())))
                         .findFirst();
                 if (forbidden.isPresent()) {
-                    throw new ProtectedFileException(forbidden.get());
+                    throw ProtectedFileException.of(forbidden.get());
                 }
                 changes.paths()
                         .stream()
@@ -317,9 +326,6 @@ public final class RunFiles implements AutoCloseable {
             }
             return;
         }
-        MaskedEdits.first(changes, output.mask())
-                .ifPresent(path -> output.warn(path + " had a secret, and the patch puts " + SecretMask.STARS
-                        + " in its place; correct that after you apply it"));
         MaskedEdits.firstWithNewSecret(changes, output.mask())
                 .ifPresent(path -> output.warn("it has written a secret into " + path
                         + ", so the patch has it, and so do backups until you delete the task"));

@@ -139,7 +139,7 @@ abstract class BorrowingScenarios {
                         "0 of 1 candidates passed");
         // The check prints the borrowed folder, the setting of uv without uv's token, and the two masked values.
         project.run("try named --borrow-path .env --borrow-path data --env SHOP_REGION")
-                .says("borrowed: .env, data, $SHOP_REGION", "not masked: secrets in data;", "rows", "never.x",
+                .says("borrowed: .env, data, $SHOP_REGION", "rows", "never.x",
                         "*** ***", "is complete");
         project.run("swarm task submit --input . --env NOT_SET -- true").says("your terminal has no such variable");
 

@@ -140,11 +140,11 @@ abstract class RetryScenarios {
 
     @Tag("thorough")
     @Test
-    void aDelegatedAgentReadsTheInputsAndLostOrMaskedEditsAreWarnedOf() {
+    void aDelegatedAgentReadsTheInputsAndItsLostEditsAreWarnedOf() {
         provider.model = turn -> turn.prompt().startsWith("Child")
                 ? turn.outputs().isEmpty() ? shell("cat style; echo x > lost") : "SAY " + turn.outputs()
                 : List.of(ScriptedProvider.call("run_tasks", Map.of("tasks", List.of(Map.of("task", "Child")))),
-                        shell("echo 'key=***' > config"), "SAY " + turn.outputs()).get(turn.outputs().size());
+                        shell("printf 'key=***\\nnew' > config"), "SAY " + turn.outputs()).get(turn.outputs().size());
         terminal.ok("k create configmap delegated --from-literal=style=brief --from-literal=config=key="
                 + ScriptedProvider.KEY);
         terminal.run(
@@ -152,7 +152,8 @@ abstract class RetryScenarios {
                         task delegates 'executor: llm, task: Go., tools: [shell, tasks], inputs: [{configMap: {name: delegated}}],
                           environment: [{name: KEY, valueFrom: {secretKeyRef: {name: llm-key, key: apiKey}}}]'
                         """)
-                .says("Completed", "lost]", "brief", "config had a secret", "not in the patch");
+                .says("Completed", "lost]", "brief", "not in the patch");
+        terminal.ok("swarm task diff delegates").says("+new").doesNotSay("***");
     }
 
     @Tag("thorough")

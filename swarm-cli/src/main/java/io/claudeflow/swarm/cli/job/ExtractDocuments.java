@@ -13,6 +13,7 @@ import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.ZipArchive;
 import io.claudeflow.swarm.workspace.input.InputFiles;
 import io.claudeflow.swarm.workspace.input.SwarmIgnore;
+import io.claudeflow.swarm.workspace.secret.SearchedFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -178,6 +179,8 @@ public final class ExtractDocuments implements Closeable {
                     found |= wanted.test(path)
                             ? addFolder(path, name, Integer.MAX_VALUE, _ -> true)
                             : addFolder(path, name, depth - 1, wanted);
+                } else if (SearchedFile.isPersonal(name)) {
+                    leaveOut("files with credentials", name);
                 } else if (ignore.namesAnyOf(path)) {
                     leaveOut("files that a .swarmignore names", name);
                 } else if (Files.isSymbolicLink(path)) {

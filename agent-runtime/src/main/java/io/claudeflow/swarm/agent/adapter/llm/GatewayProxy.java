@@ -3,11 +3,13 @@ package io.claudeflow.swarm.agent.adapter.llm;
 import io.claudeflow.swarm.agent.executor.llm.LlmExecutor;
 import io.claudeflow.swarm.agent.executor.llm.ModelLookup;
 import io.claudeflow.swarm.agent.script.GatewayRun;
+import io.claudeflow.swarm.agent.script.MaskedRequest;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BearerToken;
 import io.claudeflow.swarm.kit.http.BodyReader;
+import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import io.vertx.core.Future;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class GatewayProxy implements Handler<HttpServerRequest> {
     private static final long ALL_BODIES = 2L * GatewayProtocol.LONGEST_REQUEST;
 
+    private final Vertx vertx;
     private final RunTokenRegistry runs;
     private final @Nullable GatewayClient gateway;
     private final BodyReader bodies;
@@ -36,6 +39,7 @@ public final class GatewayProxy implements Handler<HttpServerRequest> {
 
     /** @param gateway null: the swarm has no language model */
     public GatewayProxy(Vertx vertx, RunTokenRegistry runs, @Nullable GatewayClient gateway, ModelLookup models) {
+        this.vertx = vertx;
         this.models = models;
         this.runs = runs;
         this.gateway = gateway;
@@ -75,10 +79,19 @@ public final class GatewayProxy implements Handler<HttpServerRequest> {
         boolean repeatable = request.method().equals(HttpMethod.GET)
                 || request.uri().startsWith(GatewayProtocol.MODELS);
         return models.resolve(run, abandoned)
-                .compose(_ -> client.send(
-                        new GatewayClient.Request(run, request.method(), request.uri(), headers, body, repeatable,
+                .compose(_ -> masked(body, run.maskOfRequest()))
+                .compose(masked -> client.send(
+                        new GatewayClient.Request(run, request.method(), request.uri(), headers, masked, repeatable,
                                 abandoned),
                         answer -> pass(answer, request.response(), run)));
+    }
+
+    /** A program such as Claude Code reads the step's files itself, so their secrets can be masked only here. */
+    private Future<Buffer> masked(Buffer body, SecretMask mask) {
+        return mask.isEmpty()
+                ? Future.succeededFuture(body)
+                : vertx.executeBlocking(() -> MaskedRequest.of(body.toString(), mask), false)
+                        .map(text -> Buffer.buffer(Objects.requireNonNull(text)));
     }
 
     private static Future<Void> pass(HttpClientResponse answer, HttpServerResponse response, GatewayRun run) {

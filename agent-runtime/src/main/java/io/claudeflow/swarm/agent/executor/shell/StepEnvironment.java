@@ -169,6 +169,9 @@ final class StepEnvironment implements Closeable {
         var lent = new StepBorrowing(list, request, folder, sandboxed ? shared.sandbox() : null,
                 files != null && files.workspace().hasFiles() && !cleansUp(), output);
         borrowing = lent;
+        if (files != null) {
+            files.secrets().searchBorrowed(list);
+        }
         view = lent.view();
         for (var path : lent.install(files == null || files.isCheck() ? List.of() : files.artifactPaths())) {
             if (copy != null && path.startsWith(folder.work())) {

@@ -94,6 +94,7 @@ record StepRepositories(ShellConfig config, StepFolder folder, StepView view, Ru
             new TemporaryRepository(git, ignored,
                     (path, file) -> copy.isUntouched(inner + path.substring(outer.length()), file))
                     .create(history, objects, outer, tracked, submodules);
+            files.secrets().searchHistory(history, git, folder.root().resolve("history"));
             view.readable().add(objects);
             copy.keepOutOfChanges(inner + ".git");
             return true;

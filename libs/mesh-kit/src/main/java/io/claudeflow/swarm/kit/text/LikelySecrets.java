@@ -13,6 +13,11 @@ import java.util.regex.Pattern;
  * {@link SecretMask} can also mask them where nothing gives them away. Its time grows only with the length of the text. One thread.
  */
 public final class LikelySecrets {
+    /** A regular expression for the tokens of well-known services. */
+    public static final String KNOWN_TOKEN = "(?:gh[pousr]_|github_pat_|[sr]k_(?:live|test)_)\\w{8,}+"
+            + "|(?:gl(?:pat|ptt|dt|rt|cbt|oas)-|xox[a-z]-)[\\w.-]{8,}+|(?:sk-|AIza|pypi-Ag)[\\w-]{16,}+"
+            + "|(?:npm|hf)_[A-Za-z0-9]{30,}+|(?:AKIA|ASIA)[A-Z0-9]{16}|eyJ[\\w-]{8,}+\\.[\\w.-]{8,}+";
+
     /** Each value makes a {@link SecretMask} slower. */
     private static final int MAX_REMEMBERED = 32;
     private static final String VALUE = "\\\\?[\"']?(?<secret>(?<=\")[^\"\\n]{4,500}+(?=\")|(?<=')[^'\\n]{4,500}+(?=')|[^\\s\"']{4,}+)";
@@ -20,9 +25,7 @@ public final class LikelySecrets {
     private static final List<Pattern> CERTAIN = List.of(
             Pattern.compile("(?s)BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----"
                     + "(?<secret>(?:(?!-----).){1,10000}+(?=-----END)|(?:(?:\\s|\\\\n){1,20}+[\\w+/=]{16,}+){1,200}+)"),
-            Pattern.compile("(?<![\\w-])(?<secret>(?:gh[pousr]_|github_pat_|[sr]k_(?:live|test)_)\\w{8,}+"
-                    + "|(?:gl(?:pat|ptt|dt|rt|cbt|oas)-|xox[a-z]-)[\\w.-]{8,}+|(?:sk-|AIza|pypi-Ag)[\\w-]{16,}+"
-                    + "|(?:npm|hf)_[A-Za-z0-9]{30,}+|(?:AKIA|ASIA)[A-Z0-9]{16}|eyJ[\\w-]{8,}+\\.[\\w.-]{8,}+)"),
+            Pattern.compile("(?<![\\w-])(?<secret>" + KNOWN_TOKEN + ")"),
             Pattern.compile("://(?:[^/\\s:@]{0,200}+:|(?=[^/\\s:@]{12}))(?<secret>[^/\\s]{1,500})@"));
     /** Headers, options and settings whose names say that a secret follows. A word that further words follow is a message. */
     private static final List<Pattern> NAMED = List.of(

@@ -2,23 +2,21 @@ package io.claudeflow.swarm.kit.text;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces secrets in a text by {@value #STARS}. It also masks the forms in which programs often print them: quoted by a shell, escaped for JSON or a
@@ -37,21 +35,57 @@ public final class SecretMask {
     /** This many windows cover the Base64 text of a secret of 384 bytes. Each window makes the search slower. */
     private static final int MAX_WINDOWS = 64;
 
-    /** Matches all forms of the secrets in UTF-8 text that has one character for each byte. It is null if there is nothing to mask. */
-    private final @Nullable Pattern forms;
-    private final int maxFormLength;
-    /** Maps each form of a secret to the name of its variable. */
+    private static final int MAX_PREFIX_LENGTH = 4;
+    /** The name of a secret that is the value of no variable. */
+    private static final String UNNAMED = "";
+    /** Files may have thousands of secrets, so a shorter form, such as the last line of one in Base64, would be found by chance. */
+    private static final int MIN_UNNAMED_LENGTH = 6;
+
+    /** Maps each form of a secret to the name of its variable. A form is UTF-8 text that has one character for each byte. */
     private final Map<String, String> variables = new HashMap<>();
+    /** The forms by their first bytes, the longest one first. With it, the time of a search hardly depends on the number of secrets. */
+    private final Map<Integer, List<String>> byPrefix;
+    private final int prefixLength;
+    private final int maxFormLength;
 
     /** @param secrets values by the names of their variables */
     public SecretMask(Map<String, String> secrets) {
-        secrets.forEach((name, secret) -> forms(secret).filter(form -> !form.isBlank())
-                .forEach(form -> variables.put(oneCharPerByte(form), name)));
+        this(secrets.entrySet().stream().flatMap(secret -> named(secret.getValue(), secret.getKey())));
+    }
+
+    private SecretMask(Stream<Map.Entry<String, String>> forms) {
+        forms.forEach(form -> variables.merge(form.getKey(), form.getValue(),
+                (first, second) -> second.equals(UNNAMED) ? first : second));
         var all = variables.keySet().stream().sorted(Comparator.comparingInt(String::length).reversed()).toList();
         maxFormLength = all.isEmpty() ? 0 : all.getFirst().length();
-        forms = all.isEmpty()
-                ? null
-                : Pattern.compile(all.stream().map(Pattern::quote).collect(Collectors.joining("|")));
+        prefixLength = all.isEmpty() ? 0 : Math.min(MAX_PREFIX_LENGTH, all.getLast().length());
+        byPrefix = all.stream().collect(Collectors.groupingBy(form -> prefix(form, 0)));
+    }
+
+    /** Returns a mask for secrets that are the values of no variables, such as those in files. */
+    public static SecretMask ofValues(Collection<String> secrets) {
+        return new SecretMask(secrets.stream()
+                .distinct()
+                .flatMap(secret -> named(secret, UNNAMED))
+                .filter(form -> form.getKey().length() >= MIN_UNNAMED_LENGTH));
+    }
+
+    /** Returns a mask for the secrets of both. */
+    public SecretMask and(SecretMask other) {
+        return isEmpty()
+                ? other
+                : other.isEmpty()
+                        ? this
+                        : new SecretMask(Stream.concat(variables.entrySet().stream(), other.variables.entrySet().stream()));
+    }
+
+    /** Whether there is nothing to mask. */
+    public boolean isEmpty() {
+        return variables.isEmpty();
+    }
+
+    private static Stream<Map.Entry<String, String>> named(String secret, String name) {
+        return forms(secret).filter(form -> !form.isBlank()).map(form -> Map.entry(oneCharPerByte(form), name));
     }
 
     private static Stream<String> forms(String secret) {
@@ -126,32 +160,79 @@ public final class SecretMask {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
+    private int prefix(String bytes, int start) {
+        int prefix = 0;
+        for (int at = start; at < start + prefixLength; at++) {
+            prefix = prefix << Byte.SIZE | bytes.charAt(at);
+        }
+        return prefix;
+    }
+
+    private record Match(int start, String form) {
+        int end() {
+            return start + form.length();
+        }
+    }
+
+    /** Returns the secrets that begin before {@code limit}, in a text that has one character for each byte. */
+    private List<Match> matches(String bytes, int limit) {
+        var matches = new ArrayList<Match>();
+        int end = isEmpty() ? 0 : Math.min(limit, bytes.length() - prefixLength + 1);
+        for (int at = 0; at < end; at++) {
+            for (var form : byPrefix.getOrDefault(prefix(bytes, at), List.of())) {
+                if (bytes.startsWith(form, at)) {
+                    matches.add(new Match(at, form));
+                    at += form.length() - 1;
+                    break;
+                }
+            }
+        }
+        return matches;
+    }
+
+    private List<Match> matches(String text) {
+        return isEmpty() ? List.of() : matches(oneCharPerByte(text), Integer.MAX_VALUE);
+    }
+
+    private static byte[] masked(String bytes, List<Match> matches, int end) {
+        var masked = new StringBuilder();
+        int position = 0;
+        for (var match : matches) {
+            masked.append(bytes, position, match.start()).append(STARS);
+            position = match.end();
+        }
+        return masked.append(bytes, position, end).toString().getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     /** The text without the secrets. */
     public String on(String text) {
-        return forms == null
-                ? text
-                : new String(
-                        forms.matcher(oneCharPerByte(text)).replaceAll(STARS).getBytes(StandardCharsets.ISO_8859_1),
-                        StandardCharsets.UTF_8);
+        var matches = matches(text);
+        if (matches.isEmpty()) {
+            return text;
+        }
+        var bytes = oneCharPerByte(text);
+        return new String(masked(bytes, matches, bytes.length()), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the number of places at which the text has a secret. */
+    public int count(String text) {
+        return matches(text).size();
     }
 
     /** Returns the names of all variables whose values this mask replaces. */
     public Set<String> variables() {
-        return new TreeSet<>(variables.values());
+        return names(variables.keySet().stream());
     }
 
     /** The names of the variables whose values are in the text. */
     public Set<String> variablesIn(String text) {
-        return forms == null
-                ? Set.of()
-                : forms.matcher(oneCharPerByte(text))
-                        .results()
-                        .map(this::variable)
-                        .collect(Collectors.toCollection(TreeSet::new));
+        return names(matches(text).stream().map(Match::form));
     }
 
-    private String variable(MatchResult match) {
-        return Objects.requireNonNull(variables.get(match.group()));
+    private Set<String> names(Stream<String> forms) {
+        return forms.map(form -> variables.getOrDefault(form, UNNAMED))
+                .filter(name -> !name.equals(UNNAMED))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Begins to mask one stream of bytes. */
@@ -171,16 +252,16 @@ public final class SecretMask {
 
         /** Takes the next bytes, and returns those that can be passed on. */
         public byte[] next(byte[] bytes, int count) {
-            if (forms == null) {
+            if (isEmpty()) {
                 return Arrays.copyOf(bytes, count);
             }
             var text = heldBack + new String(bytes, 0, count, StandardCharsets.ISO_8859_1);
-            return maskUpTo(forms, text, Math.max(text.lastIndexOf('\n') + 1, text.length() - maxFormLength + 1));
+            return maskUpTo(text, Math.max(text.lastIndexOf('\n') + 1, text.length() - maxFormLength + 1));
         }
 
         /** Returns the rest at the end of the stream. */
         public byte[] end() {
-            return forms == null ? new byte[0] : maskUpTo(forms, heldBack, heldBack.length());
+            return maskUpTo(heldBack, heldBack.length());
         }
 
         /**
@@ -188,16 +269,12 @@ public final class SecretMask {
          *
          * @param safeEnd every secret that begins before this index is completely contained in the text
          */
-        private byte[] maskUpTo(Pattern pattern, String text, int safeEnd) {
-            var masked = new StringBuilder();
-            int position = 0;
-            for (var match = pattern.matcher(text); match.find() && match.start() < safeEnd; position = match.end()) {
-                masked.append(text, position, match.start()).append(STARS);
-                found.add(variable(match));
-            }
-            int end = Math.max(position, safeEnd);
+        private byte[] maskUpTo(String text, int safeEnd) {
+            var matches = matches(text, safeEnd);
+            found.addAll(names(matches.stream().map(Match::form)));
+            int end = Math.max(matches.isEmpty() ? 0 : matches.getLast().end(), safeEnd);
             heldBack = text.substring(end);
-            return masked.append(text, position, end).toString().getBytes(StandardCharsets.ISO_8859_1);
+            return masked(text, matches, end);
         }
     }
 }

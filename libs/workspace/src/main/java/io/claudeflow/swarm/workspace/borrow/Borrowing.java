@@ -6,6 +6,7 @@ import io.claudeflow.swarm.workspace.environment.CredentialFiles;
 import io.claudeflow.swarm.workspace.environment.HiddenAdvice;
 import io.claudeflow.swarm.workspace.environment.SearchPaths;
 import io.claudeflow.swarm.workspace.input.InputFiles;
+import io.claudeflow.swarm.workspace.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,6 @@ public final class Borrowing {
             Comparator.comparingInt(Path::getNameCount).thenComparing(Comparator.naturalOrder()));
     private final Set<Path> borrowedPaths = new HashSet<>();
     private final Set<String> projectNames = new LinkedHashSet<>();
-    private final Set<String> unmasked = new LinkedHashSet<>();
     /** The names of the values that are not masked, because they are words of the sources. */
     private final Set<String> sourceWords;
     private final Set<String> toolchainNames = new LinkedHashSet<>();
@@ -150,9 +150,7 @@ public final class Borrowing {
                                 project.items().add(item);
                             });
                     add(project, Kind.DEPENDENCIES, path);
-                    if (!named.mask(path)) {
-                        unmasked.add(shell.display(path));
-                    }
+                    named.mask(path);
                     hidden.removeIf(
                             inner -> inner.startsWith(path) && (inner.equals(path) || !CredentialFiles.matches(inner)));
                 }
@@ -246,11 +244,7 @@ public final class Borrowing {
                 sourceWords.isEmpty()
                         ? ""
                         : "not masked: the value of " + InputFiles.some(MAX_NAMED, sourceWords)
-                                + ", because it is an ordinary word of your files",
-                unmasked.isEmpty()
-                        ? ""
-                        : "not masked: secrets in " + InputFiles.some(MAX_NAMED, unmasked)
-                                + "; only small text files that you name one by one are searched for them")
+                                + ", because it is an ordinary word of your files")
                 .filter(line -> !line.isEmpty())
                 .toList();
     }

@@ -7,6 +7,8 @@ import io.claudeflow.swarm.workspace.environment.CredentialFiles;
 import io.claudeflow.swarm.workspace.environment.FileTrees;
 import io.claudeflow.swarm.workspace.environment.SearchPaths;
 import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.secret.Secrets;
+import io.claudeflow.swarm.workspace.secret.SourceWords;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -73,7 +75,7 @@ final class NamedByUser {
 
     /** Stops masking the values that are {@link SourceWords}, and returns their names. */
     Set<String> unmaskWordsOf(Map<String, FileVersion> sources) throws IOException {
-        var names = SourceWords.among(secrets, sources);
+        var names = SourceWords.among(secrets, sources, Secrets::mayBeSecret);
         secrets.keySet().removeAll(names);
         return names;
     }
@@ -100,12 +102,12 @@ final class NamedByUser {
                 : List.of(path);
     }
 
-    /** Masks the values in a file that look like secrets. Returns false for a folder, and for a file that is binary or too long for that. */
-    boolean mask(Path file) throws IOException {
+    /** Masks the values in a file that look like secrets. A folder and a long file are left to the agent, which searches them like inputs. */
+    void mask(Path file) throws IOException {
         var text = UserShell.text(file);
         if (Files.isDirectory(file) || text.contains("\0") || file.toFile()
                 .length() > (CredentialFiles.matches(file) ? UserShell.MAX_TEXT_BYTES : MAX_SETTINGS_BYTES)) {
-            return false;
+            return;
         }
         var settings = Secrets.assignments(text);
         settings.forEach((name, value) -> {
@@ -117,7 +119,6 @@ final class NamedByUser {
         if (text.contains("PRIVATE KEY-----") || settings.isEmpty() && text.strip().matches("\\S{16,4096}")) {
             Secrets.add(secrets, FileTrees.name(file), text);
         }
-        return true;
     }
 
     Borrowed.Private values() throws IOException {

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.workspace.environment.Borrowed.Kind;
 import io.claudeflow.swarm.workspace.environment.Layout;
 import io.claudeflow.swarm.workspace.environment.OfflineSettings;
 import io.claudeflow.swarm.workspace.environment.TemporaryRepository;
+import io.claudeflow.swarm.workspace.secret.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

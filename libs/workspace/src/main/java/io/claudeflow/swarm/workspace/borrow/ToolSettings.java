@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.workspace.borrow;
 
+import io.claudeflow.swarm.workspace.secret.Secrets;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;

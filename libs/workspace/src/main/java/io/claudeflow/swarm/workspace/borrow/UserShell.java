@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.workspace.borrow;
 
+import io.claudeflow.swarm.workspace.secret.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,9 +1,11 @@
 package io.claudeflow.swarm.workspace.files;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.eclipse.jgit.util.QuotedString;
 
@@ -32,16 +34,29 @@ public record Git(Path program, Path folder) {
 
     /** Returns the output of a command that prints little until it has read its input. */
     public String read(Input input, String... arguments) throws IOException {
+        return finish(builder(arguments).redirectErrorStream(true), input, Process::getInputStream);
+    }
+
+    /** Writes the output of a command to a file. */
+    public void write(Path target, Input input, String... arguments) throws IOException {
+        var _ = finish(builder(arguments).redirectOutput(target.toFile()), input, Process::getErrorStream);
+    }
+
+    private ProcessBuilder builder(String... arguments) {
         var builder = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments)).toList())
-                .directory(folder.toFile())
-                .redirectErrorStream(true);
+                .directory(folder.toFile());
         builder.environment().clear();
         builder.environment().put("GIT_CONFIG_NOSYSTEM", "1");
+        return builder;
+    }
+
+    private static String finish(ProcessBuilder builder, Input input, Function<Process, InputStream> printed)
+            throws IOException {
         var process = builder.start();
         try (var out = process.getOutputStream()) {
             input.writeTo(out);
         }
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var output = new String(printed.apply(process).readAllBytes(), StandardCharsets.UTF_8);
         if (process.onExit().join().exitValue() != 0) {
             throw new IOException("git: " + output.strip());
         }

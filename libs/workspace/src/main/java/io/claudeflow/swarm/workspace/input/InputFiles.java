@@ -7,6 +7,7 @@ import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.Folder;
 import io.claudeflow.swarm.workspace.files.FolderScan;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
+import io.claudeflow.swarm.workspace.secret.SearchedFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -23,12 +24,10 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The files that {@code --input} names, by their paths in a step's working directory. */
 public final class InputFiles {
-    private static final Pattern ENVIRONMENT = Pattern.compile("(.*/)?\\.env(\\.[^/]*|rc)?");
 
     public static final int NAMED = 5;
 
@@ -91,7 +90,7 @@ public final class InputFiles {
             }
             return rule == FolderScan.Ignored.INCLUDED
                     || rule != FolderScan.Ignored.BY_SWARM && (FolderScan.covers(tracked, inside)
-                            || !rule.excludes() && !excluded.contains(inside) && !ENVIRONMENT.matcher(path).matches()
+                            || !rule.excludes() && !excluded.contains(inside) && !SearchedFile.isPersonal(path)
                                     && !Files.exists(root.resolve(path).resolve("pyvenv.cfg")));
         });
         folders.put(real, start);

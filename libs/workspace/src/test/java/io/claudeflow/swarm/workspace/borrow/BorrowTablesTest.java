@@ -3,6 +3,7 @@ package io.claudeflow.swarm.workspace.borrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.workspace.environment.Borrowed;
+import io.claudeflow.swarm.workspace.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

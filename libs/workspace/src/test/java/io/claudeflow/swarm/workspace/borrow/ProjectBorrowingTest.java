@@ -97,15 +97,14 @@ class ProjectBorrowingTest extends OnUsersMachine {
     }
 
     @Test
-    void theSummarySaysThatANamedFolderIsNotMasked() throws Exception {
+    void theSummarySaysWhatIsBorrowedAndWhatIsHidden() throws Exception {
         writeIgnored("node_modules/a.js", "");
         writeIgnored("customers/list.csv", "");
         writeIgnored("notes.txt", "");
         namedPaths.add(Path.of("customers"));
 
         assertEquals(List.of("borrowed: customers, node_modules, the programs on your PATH; --no-borrow turns that off",
-                "hidden: notes.txt, the rest of your home folder, your other variables; --borrow-path PATH and --env NAME add them",
-                "not masked: secrets in customers; only small text files that you name one by one are searched for them"),
+                "hidden: notes.txt, the rest of your home folder, your other variables; --borrow-path PATH and --env NAME add them"),
                 borrowIn(shop).summary(false));
         assertFalse(borrowIn(shop).summary(true).getFirst().contains("node_modules"),
                 "a set-up replaces the dependencies");

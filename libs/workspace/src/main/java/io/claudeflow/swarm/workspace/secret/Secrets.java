@@ -1,11 +1,11 @@
-package io.claudeflow.swarm.workspace.borrow;
+package io.claudeflow.swarm.workspace.secret;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Tells the settings that may be secrets from the others. Pure. */
-final class Secrets {
+public final class Secrets {
     private static final Pattern NAME = Pattern
             .compile(
                     "(?i)token|secret|passw|_pass\\b|^pass$|pwd|credential|auth(?!or)|key|salt|dsn|webhook|cookie|username|_ident");
@@ -22,24 +22,28 @@ final class Secrets {
 
     private Secrets() {}
 
-    static boolean appearIn(String text) {
+    public static boolean appearIn(String text) {
         return VALUE.matcher(text).find();
     }
 
-    static boolean mayBeSecret(String name, String value) {
+    public static boolean mayBeSecret(String name, String value) {
         return NAME.matcher(name).find() || appearIn(value);
     }
 
+    static boolean isCommon(String value) {
+        return COMMON.matcher(value.strip()).matches();
+    }
+
     /** Adds a value to those that are masked, and the password of a URL apart from it. */
-    static void add(Map<String, String> secrets, String name, String value) {
-        if (!COMMON.matcher(value.strip()).matches()) {
+    public static void add(Map<String, String> secrets, String name, String value) {
+        if (!isCommon(value)) {
             secrets.put(secrets.getOrDefault(name, value).equals(value) ? name : name + " " + secrets.size(), value);
             URL_PASSWORD.matcher(value).results().forEach(found -> add(secrets, name + "'s password", found.group(1)));
         }
     }
 
     /** The settings of a file such as .env, by name. */
-    static Map<String, String> assignments(String text) {
+    public static Map<String, String> assignments(String text) {
         var settings = new LinkedHashMap<String, String>();
         ASSIGNMENT.matcher(text).results().forEach(found -> {
             var value = found.group(2) != null

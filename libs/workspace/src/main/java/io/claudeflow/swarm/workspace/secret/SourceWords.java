@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.workspace.borrow;
+package io.claudeflow.swarm.workspace.secret;
 
 import io.claudeflow.swarm.workspace.environment.CredentialFiles;
 import io.claudeflow.swarm.workspace.files.FileVersion;
@@ -9,22 +9,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /** Finds the private values that are ordinary words of the project's sources. Masking them would garble the code, which shows them anyway. */
-final class SourceWords {
+public final class SourceWords {
     /** Words or a short number, as in {@code unit_price}, {@code eu-west-1}, {@code utf8} and {@code 8080}. */
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\d]{1,20}([ _./:-][\\p{L}\\d]{1,20}){0,4}");
     private static final long MAX_SEARCHED_BYTES = 128 << 20;
 
     private SourceWords() {}
 
-    /** Returns the names of those values. If a name suggests a secret, its value has to be a name in the code, and not just a literal. */
-    static Set<String> among(Map<String, String> values, Map<String, FileVersion> sources) throws IOException {
+    /**
+     * Returns the names of those values.
+     *
+     * @param mustBeName whether a setting with this name and value counts only if the code uses the value as a name, and not just as a literal
+     */
+    public static Set<String> among(Map<String, String> values, Map<String, FileVersion> sources,
+            BiPredicate<String, String> mustBeName) throws IOException {
         var wanted = new TreeMap<String, Pattern>();
         values.forEach((name, value) -> {
             if (PLAIN.matcher(value).matches() && !Secrets.appearIn(value)) {
-                wanted.put(name, Pattern.compile((Secrets.mayBeSecret(name, value)
+                wanted.put(name, Pattern.compile((mustBeName.test(name, value)
                         ? "(?=\\p{L})(?:(?<=[(]|, )%1$s[,)]|(?<=import |from )%1$s\\b|(?<![\\w\"'@/:=-])%1$s(?:[(\\[]| = |\\.\\w+\\())"
                         : "%1$s").formatted(Pattern.quote(value))));
             }
@@ -35,7 +41,7 @@ final class SourceWords {
             if (found.size() == wanted.size() || bytes > MAX_SEARCHED_BYTES) {
                 break;
             }
-            if (source.getValue().size() <= UserShell.MAX_TEXT_BYTES
+            if (source.getValue().size() <= FileSecrets.MAX_FILE_BYTES
                     && !CredentialFiles.matches(Path.of(source.getKey()))) {
                 var text = new String(source.getValue().bytes(), StandardCharsets.UTF_8);
                 bytes += text.length();

@@ -1,0 +1,89 @@
+package io.claudeflow.swarm.agent.workspace;
+
+import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.kit.text.SecretMask;
+import io.claudeflow.swarm.workspace.environment.Borrowed;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.Git;
+import io.claudeflow.swarm.workspace.secret.BorrowedSecrets;
+import io.claudeflow.swarm.workspace.secret.FileSecrets;
+import io.claudeflow.swarm.workspace.secret.HistorySecrets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the secrets in the files that one run can read, before any command or model gets these files. Used on the run's virtual thread. */
+public final class StepSecrets {
+    private static final int MAX_CACHED = 16;
+    /** The steps of a task have the same inputs and the same history, which are therefore searched once. */
+    private static final LinkedHashMap<List<Object>, SecretMask> CACHE = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final String taskUid;
+    private final boolean masksOutput;
+    private final RunOutput output;
+    private Map<String, FileVersion> inputs = Map.of();
+
+    private interface Search {
+        FileSecrets run() throws IOException;
+    }
+
+    /** @param masksOutput whether all that the step prints is meant for a model. Otherwise only its requests to a model are masked. */
+    StepSecrets(String taskUid, boolean masksOutput, RunOutput output) {
+        this.taskUid = taskUid;
+        this.masksOutput = masksOutput;
+        this.output = output;
+    }
+
+    /** @param ownPath the file that only this step's item has; null: the step has all inputs of its task */
+    void searchInputs(Map<String, FileVersion> files, @Nullable String ownPath) throws IOException {
+        inputs = files;
+        var shared = ownPath == null ? files : new TreeMap<>(files);
+        var own = ownPath == null ? null : shared.remove(ownPath);
+        if (!shared.isEmpty()) {
+            addCached(shared.size(), () -> new FileSecrets().search(shared));
+        }
+        if (ownPath != null && own != null) {
+            var mask = new FileSecrets().search(Map.of(ownPath, own)).mask(Map.of());
+            output.addFileSecrets(mask, masksOutput);
+            if (masksOutput && !mask.isEmpty()) {
+                output.warn(ownPath + " has credentials, and the model got " + SecretMask.STARS + " in their place");
+            }
+        }
+    }
+
+    /** The user may change these files while the task runs, so each step searches them. */
+    public void searchBorrowed(Borrowed list) throws IOException {
+        output.addFileSecrets(new FileSecrets().search(BorrowedSecrets.files(list)).mask(inputs), masksOutput);
+    }
+
+    /** See {@link HistorySecrets#search}. */
+    public void searchHistory(Borrowed.History history, Git git, Path scratch) throws IOException {
+        addCached(history, () -> {
+            var secrets = new FileSecrets().search(inputs);
+            HistorySecrets.search(git, scratch, secrets);
+            return secrets;
+        });
+    }
+
+    private void addCached(Object searched, Search search) throws IOException {
+        var key = List.of(taskUid, searched);
+        SecretMask mask;
+        synchronized (CACHE) {
+            mask = CACHE.get(key);
+        }
+        if (mask == null) {
+            mask = search.run().mask(inputs);
+            synchronized (CACHE) {
+                CACHE.put(key, mask);
+                if (CACHE.size() > MAX_CACHED) {
+                    CACHE.pollFirstEntry();
+                }
+            }
+        }
+        output.addFileSecrets(mask, masksOutput);
+    }
+}

@@ -1,0 +1,84 @@
+package io.claudeflow.swarm.workspace.secret;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** In the tables, ¶ is a line break, and § is the secret. */
+class FileSecretsTest {
+    private static final String SECRET = "dummy-Value-17";
+
+    private static FileVersion file(String text) {
+        return FileVersion.of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String shown(String path, String text, String source) throws IOException {
+        var files = Map.of(path, file(text), "main.py", file(source));
+        return new FileSecrets().search(files).mask(files).on(text + source);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            .env                  | DEBUG=true¶export API_KEY=§ # for tests¶HOST=localhost
+            deploy/prod.env       | DATABASE_URL="postgres://shop:§@db:5432/shop"
+            .env.local            | SECRET_KEY_BASE='§'
+            .env.example          | SMTP_PASSWORD=§
+            .npmrc                | //registry.example/:_authToken=§
+            .pypirc               | [pypi]¶username = __token__¶password = §
+            .netrc                | machine example.org login ada password §
+            .git-credentials      | https://ada:§@example.org
+            .pgpass               | db:5432:shop:ada:§
+            .aws/credentials      | [default]¶aws_secret_access_key = §
+            .docker/config.json   | {"auths":{"example.org":{"auth":"§"}}}
+            deploy_key            | -----BEGIN OPENSSH PRIVATE KEY-----¶§¶§¶-----END OPENSSH PRIVATE KEY-----
+            shop-1234.json        | {"private_key": "-----BEGIN PRIVATE KEY-----\\n§\\n-----END PRIVATE KEY-----\\n"}
+            config/master.key     | §¶
+            terraform.tfvars      | db_password = "§"
+            compose.yaml          | environment:¶  - POSTGRES_PASSWORD=§¶  - PORT=5432
+            k8s/app.yaml          | - name: API_TOKEN¶  value: §
+            application.properties | spring.datasource.password=§
+            appsettings.json      | {"Default": "Server=db;User Id=sa;Password=§;"}
+            settings.xml          | <server><username>ada</username><password>§</password></server>
+            shop/settings.py      | SECRET_KEY = "§"
+            wp-config.php         | define( 'DB_PASSWORD', '§' );
+            """)
+    void onlyTheSecretIsMasked(String path, String content) throws IOException {
+        var text = content.replace('¶', '\n');
+
+        assertEquals(text.replace("§", "***"), shown(path, text.replace("§", SECRET), ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            .env              | AUTH_ENABLED=true¶DB_HOST=localhost¶TOKEN_TTL=3600¶AUTH_URL=http://localhost:8080/auth¶DB_USERNAME=shopper
+            .env              | DB_PASSWORD=postgres¶API_KEY=¶SECRET=${OTHER}¶SSH_KEY_PATH=~/.ssh/id¶MODEL=claude-haiku-5-5
+            ci.yml            | id-token: write¶token: ${{ secrets.TOKEN }}¶auth: public.tsx¶key: linux-cache-v2¶password: ${DB_PASSWORD:-postgres}
+            locales/de.json   | {"password": "Passwort"}
+            settings.py       | PASSWORD = os.environ["PASSWORD"]¶token = request.token
+            cart.py           | password = "dummy-Value-17"
+            """)
+    void harmlessValuesAndCodeStay(String path, String content) throws IOException {
+        var text = content.replace('¶', '\n');
+
+        assertEquals(text, shown(path, text, ""));
+    }
+
+    @Test
+    void aPasswordThatIsShortOrAWordOfTheCodeIsMaskedOnlyInItsSetting() throws IOException {
+        var code = "print('inventory', 1234)";
+
+        assertEquals("***\n***\n" + code, shown(".env", "DB_PASSWORD=inventory\nADMIN_PASSWORD=1234\n", code));
+    }
+
+    @Test
+    void aSecretIsAlsoMaskedWhereATestRepeatsIt() throws IOException {
+        assertEquals("API_KEY=***\nassert key == '***'",
+                shown(".env", "API_KEY=" + SECRET + "\n", "assert key == '" + SECRET + "'"));
+    }
+}
