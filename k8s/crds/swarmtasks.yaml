@@ -128,7 +128,8 @@ spec:
                     type: number
                   tokens:
                     description: 'Input and output tokens of the task and of the tasks
-                      that it submits. Default: no limit.'
+                      that it submits. Default for a prompt without cost: 1,000,000
+                      for each candidate or subtask, or more for many items.'
                     minimum: 0.0
                     type: integer
                   turns:

@@ -119,7 +119,7 @@ class CommandsIT {
         shell = new CapturedShell(folder,
                 Map.of("KUBECONFIG", kubeconfig.toString(), "HOME", folder.toString(), "TOKEN", token));
         ok("task", "submit", "--repo", "http://127.0.0.1:1/acme/shop", "--token-env", "TOKEN", "--", "true");
-        return shell.err().replaceFirst("(?s).*is in the Secret (\\S+)\\..*", "$1");
+        return shell.err().replaceFirst("(?s).*is in the Secret (\\S+)\\. .*", "$1");
     }
 
     @Test

@@ -31,6 +31,7 @@ final class SpecRecords {
                 .setTraceparent(about.traceparent())
                 .setSubmitter(about.submitter())
                 .setSubmittedBy(about.submittedBy())
+                .setDefaultBudget(about.defaultBudget())
                 .build();
     }
 
@@ -48,7 +49,8 @@ final class SpecRecords {
             case ORIGIN_UNSPECIFIED, UNRECOGNIZED -> throw unknown("origin", about.getOriginValue());
         };
         return new Task.About(about.getUid(), origin, about.getNamespace(), about.getName(), about.getSubmitter(),
-                about.getGeneration(), read(about.getSpec()), about.getTraceparent(), about.getSubmittedBy());
+                about.getGeneration(), read(about.getSpec()), about.getTraceparent(), about.getSubmittedBy(),
+                about.getDefaultBudget());
     }
 
     static SpecRecord write(TaskSpec spec) {

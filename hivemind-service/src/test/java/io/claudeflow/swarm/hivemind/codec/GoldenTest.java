@@ -92,6 +92,15 @@ class GoldenTest {
     }
 
     @Test
+    void theDefaultBudgetNeedsNoNewLevel() throws IOException {
+        var about = new Task.About("t", TaskOrigin.CLIENT, "ns", "t", "user", 1, Samples.SPEC, "").withDefaultBudget();
+        var entry = new LedgerEntry(2, 1, 1, 1, 1, List.of(new LedgerCommand.Submit(about, null)));
+
+        assertEquals(entry,
+                EntryCodec.read(ByteBuffer.wrap(golden("entry-2-default-budget.bin", EntryCodec.write(entry)))));
+    }
+
+    @Test
     void namesOfPeopleNeedNoNewLevel() throws IOException {
         var commands = new ArrayList<>(LLM_ENTRY.commands().subList(0, 6));
         commands.add(new LedgerCommand.DecideApproval("t", "id", true, "ada", "fine", true));

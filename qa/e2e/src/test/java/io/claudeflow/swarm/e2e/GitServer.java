@@ -2,6 +2,7 @@ package io.claudeflow.swarm.e2e;
 
 import com.sun.net.httpserver.BasicAuthenticator;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** Serves the repositories in a folder by git's own HTTP backend, to clients with the token. */
+/** Serves the repositories in a folder by git's own HTTP backend, to clients with the token. Those below {@code public/} need none. */
 final class GitServer implements AutoCloseable {
     static final String TOKEN = "git-token-5c1e";
 
@@ -21,11 +22,13 @@ final class GitServer implements AutoCloseable {
 
     GitServer(InetAddress address, Path folder) throws IOException {
         server = HttpServer.create(new InetSocketAddress(address, 0), 0);
-        server.createContext("/", exchange -> {
+        HttpHandler handler = exchange -> {
             try (exchange) {
                 serve(exchange, folder);
             }
-        }).setAuthenticator(new BasicAuthenticator("git") {
+        };
+        server.createContext("/public/", handler);
+        server.createContext("/", handler).setAuthenticator(new BasicAuthenticator("git") {
             @Override
             public boolean checkCredentials(String user, String password) {
                 return password.equals(TOKEN);

@@ -146,6 +146,18 @@ class RealUserFilesIT {
     }
 
     @Nested
+    class Secrets extends SecretScenarios {
+        Secrets() {
+            super(RealUserFilesIT.this.files);
+        }
+
+        @Override
+        boolean isLocal() {
+            return false;
+        }
+    }
+
+    @Nested
     class Models extends ModelScenarios {
         Models() throws IOException {
             super(RealUserFilesIT.this.files);

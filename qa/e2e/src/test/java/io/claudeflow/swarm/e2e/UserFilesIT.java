@@ -157,6 +157,18 @@ class UserFilesIT {
     }
 
     @Nested
+    class Secrets extends SecretScenarios {
+        Secrets() {
+            super(UserFilesIT.this.files);
+        }
+
+        @Override
+        boolean isLocal() {
+            return true;
+        }
+    }
+
+    @Nested
     class Models extends ModelScenarios {
         Models() throws IOException {
             super(UserFilesIT.this.files);

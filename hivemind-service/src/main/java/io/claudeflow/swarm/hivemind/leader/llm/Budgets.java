@@ -70,12 +70,17 @@ final class Budgets {
     private Optional<Budget> tokens(Task task, double share, boolean advises) {
         var account = account(Account.of(task.uid()), 0);
         long spent = account.usage().tokens();
-        return limit(task, LlmSettings::tokens).map(whole -> {
+        // The tasks that it submits share the default of their owner, as they share a limit that the owner sets.
+        var byDefault = Optional.ofNullable(view.task(account.id())).flatMap(TaskDefaults::tokens);
+        var advice = byDefault.isPresent()
+                ? "; this is the default, so set a larger budget.tokens"
+                : "; raise its budget.tokens";
+        return byDefault.or(() -> limit(task, LlmSettings::tokens)).map(whole -> {
             var limit = part(BigDecimal.valueOf(whole), share).setScale(0, RoundingMode.CEILING);
             return new Budget(account.id(), Unit.TOKENS, BigDecimal.valueOf(spent), limit,
                     () -> subject(share, limit + " tokens", whole + " tokens") + " is spent (" + spent
                             + " were used)"
-                            + (advises ? "; raise its budget.tokens, or run 'swarm task retry --tokens N TASK'" : ""));
+                            + (advises ? advice + ", or run 'swarm task retry --tokens N TASK'" : ""));
         });
     }
 

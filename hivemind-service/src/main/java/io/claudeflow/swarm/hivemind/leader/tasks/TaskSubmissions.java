@@ -98,7 +98,7 @@ public final class TaskSubmissions {
         }
         return view.task(about.uid()) != null
                 ? write(about, true)
-                : admission.admit(work, LedgerBytes.submitted(about), () -> write(about, false));
+                : admission.admit(work, LedgerBytes.submitted(about), () -> write(about.withDefaultBudget(), false));
     }
 
     private Future<LedgerResult> write(Task.About about, boolean known) {

@@ -43,7 +43,7 @@ public final class PatchSettings {
     }
 
     /** Call it only for a spec whose {@link #rules} are valid. */
-    static int candidates(TaskSpec spec) {
+    public static int candidates(TaskSpec spec) {
         var given = spec.consensus().fields().get(CANDIDATES);
         return given == null ? defaultCandidates(spec) : Integer.parseInt(given);
     }

@@ -45,22 +45,38 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         transitions = List.copyOf(transitions);
     }
 
-    /** What was submitted. {@code submitter} is the account that owns it, and {@code submittedBy} the name of a person, or empty. */
+    /**
+     * What was submitted.
+     *
+     * @param submitter the account that owns it
+     * @param submittedBy the name of a person, or empty
+     * @param defaultBudget whether its prompts have the default budget while it sets no limit; false for a task that an earlier release has accepted
+     */
     public record About(String uid, TaskOrigin origin, String namespace, String name, String submitter,
-            long generation, TaskSpec spec, String traceparent, String submittedBy) {
+            long generation, TaskSpec spec, String traceparent, String submittedBy, boolean defaultBudget) {
         public About(String uid, TaskOrigin origin, String namespace, String name, String submitter, long generation,
                 TaskSpec spec, String traceparent) {
             this(uid, origin, namespace, name, submitter, generation, spec, traceparent, "");
         }
 
+        public About(String uid, TaskOrigin origin, String namespace, String name, String submitter, long generation,
+                TaskSpec spec, String traceparent, String submittedBy) {
+            this(uid, origin, namespace, name, submitter, generation, spec, traceparent, submittedBy, false);
+        }
+
         public About at(long next, int priority) {
             return new About(uid, origin, namespace, name, submitter, next, spec.withPriority(priority), traceparent,
-                    submittedBy);
+                    submittedBy, defaultBudget);
         }
 
         /** A copy with another spec. */
         public About with(TaskSpec other) {
-            return new About(uid, origin, namespace, name, submitter, generation, other, traceparent, submittedBy);
+            return new About(uid, origin, namespace, name, submitter, generation, other, traceparent, submittedBy,
+                    defaultBudget);
+        }
+
+        public About withDefaultBudget() {
+            return new About(uid, origin, namespace, name, submitter, generation, spec, traceparent, submittedBy, true);
         }
 
         public About with(Strategy strategy) {

@@ -1251,7 +1251,7 @@ components:
               minimum: 0
               type: number
             tokens:
-              description: "Input and output tokens of the task and of the tasks that it submits. Default: no limit."
+              description: "Input and output tokens of the task and of the tasks that it submits. Default for a prompt without cost: 1,000,000 for each candidate or subtask, or more for many items."
               minimum: 0
               type: integer
             turns:

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param tools names of built-in tools and of MCP servers
  * @param approve the tools whose calls a person has to approve: names from {@code tools}, or {@code <server>.<tool>}
  * @param answer the JSON Schema of the result; null: any text
- * @param tokens the limit for the task and the tasks that it submits together; null: none
+ * @param tokens the limit for the task and the tasks that it submits together; null: the {@link DefaultBudget}, unless there is a limit on the cost
  * @param turns the limit for each conversation; null: {@value #TURNS} or {@value #TURNS_WITH_SHELL_AND_INPUTS}
  * @param models names from the SwarmCluster's {@code languageModels}, the cheapest first; empty: each agent uses its own model
  * @param cost the limit for what the task and the tasks that it submits may cost together; null: none
@@ -27,8 +27,6 @@ public record LlmSettings(List<String> tools, List<String> approve, @Nullable St
     public static final String AGENTS = "agents";
     /** The built-in tool with which a model submits tasks. */
     public static final String TASKS = "tasks";
-    /** The limit of a task whose model delegates and that names none, because models can delegate to each other without end. */
-    private static final long DELEGATED_TOKENS = 1_000_000;
 
     public LlmSettings {
         tools = List.copyOf(tools);
@@ -65,7 +63,7 @@ public record LlmSettings(List<String> tools, List<String> approve, @Nullable St
 
     /** The settings of a task that this one submits to that executor. It cannot escape the approvals or the budget. */
     public LlmSettings inherited(boolean byModel) {
-        return new LlmSettings(tools, approve, null, tokens == null && byModel ? (Long) DELEGATED_TOKENS : tokens,
+        return new LlmSettings(tools, approve, null, tokens == null && byModel ? (Long) DefaultBudget.PER_CONVERSATION : tokens,
                 turns, models, cost);
     }
 

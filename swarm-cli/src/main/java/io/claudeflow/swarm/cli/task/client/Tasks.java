@@ -187,7 +187,9 @@ public final class Tasks {
         labels.forEach((name, value) -> task.withObject("/metadata/labels").put(name, value));
         var query = KubeApi.query(Map.of("fieldManager", Applier.FIELD_MANAGER, "fieldValidation", "Strict"));
         try {
-            return new KubeObject(api.send("POST", TaskPaths.all(namespace) + query, null, task));
+            var created = new KubeObject(api.send("POST", TaskPaths.all(namespace) + query, null, task));
+            new TokenSecrets(api, namespace).share(created);
+            return created;
         } catch (SwarmException e) {
             if (KubeRefusal.behind(e).filter(refusal -> refusal.lacksField("spec.consensus.inTurn")).isPresent()) {
                 throw new SwarmException(e.code(),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.cli.task.client.TokenSecrets;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -17,7 +18,6 @@ import java.util.UUID;
 
 /** The token for one git server, from a variable of the user. It is no record, so that no message can print its value. */
 public final class GitToken {
-    private static final String LABEL = "swarm.claudeflow.io/git-token";
     private static final int HASH_DIGITS = 8;
     private static final int MAX_HOST_CHARS = 40;
 
@@ -84,26 +84,20 @@ public final class GitToken {
                 + Sha256.hex(origin).substring(0, HASH_DIGITS) + "-";
     }
 
-    /** Returns the name of a Secret with this token, which is created if there is none. No Secret is changed, because other tasks may use it. */
-    public String store(KubeApi api, KubeObject cluster) {
-        var secrets = "api/v1/namespaces/" + cluster.namespace() + "/secrets";
+    /** Returns a Secret with this token, which is created if no task has one. No token is replaced, because other tasks may use it. */
+    public StoredToken store(KubeApi api, KubeObject cluster) {
+        var secrets = new TokenSecrets(api, cluster.namespace());
         var prefix = secretPrefix(cluster.name());
-        var secret = JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Secret");
-        var data = secret.putObject("data")
+        var data = JsonNodeFactory.instance.objectNode()
                 .put("token", Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
         // Everybody who may see tasks sees the name, so it says nothing about the token.
-        secret.putObject("metadata")
-                .put("name", prefix + UUID.randomUUID().toString().substring(0, HASH_DIGITS))
-                .putObject("labels")
-                .put(LABEL, "true");
-        return api.get(secrets + KubeApi.query(Map.of("labelSelector", LABEL + "=true")))
-                .path("items")
-                .valueStream()
-                .filter(stored -> stored.at("/metadata/name").asText().startsWith(prefix)
-                        && stored.path("data").equals(data))
-                .findFirst()
-                .orElseGet(() -> api.send("POST", secrets, null, secret))
-                .at("/metadata/name")
-                .asText();
+        var newName = prefix + UUID.randomUUID().toString().substring(0, HASH_DIGITS);
+        return new StoredToken(secrets,
+                api.list(secrets.path() + KubeApi.query(Map.of("labelSelector", TokenSecrets.LABEL + "=true")))
+                        .stream()
+                        .filter(stored -> stored.name().startsWith(prefix) && TokenSecrets.isOwned(stored)
+                                && stored.json().path("data").equals(data))
+                        .findFirst()
+                        .orElseGet(() -> secrets.create(newName, data)));
     }
 }

@@ -26,7 +26,7 @@ public final class RepositoryOptions {
     @Option(names = "--repos", paramLabel = "FILE", description = "A file with up to 1,000 such addresses, one on each line. A # begins a comment.")
     public @Nullable String file;
 
-    @Option(names = "--token-env", paramLabel = "NAME", description = "The variable with the token for the repositories, which is stored in a Secret. Default: GH_TOKEN or GITHUB_TOKEN for github.com, "
+    @Option(names = "--token-env", paramLabel = "NAME", description = "The variable with the token for the repositories, which a Secret keeps as long as the task. Default, if a token is needed: GH_TOKEN or GITHUB_TOKEN for github.com, "
             + "GH_ENTERPRISE_TOKEN for the server in GH_HOST, and GITLAB_TOKEN for the server in GITLAB_HOST, or else for gitlab.com.")
     public @Nullable String tokenVariable;
 
@@ -99,7 +99,7 @@ public final class RepositoryOptions {
     }
 
     /**
-     * Finds the token without storing it. Throws Invalid if one is needed and missing.
+     * Finds the token without storing it. Public repositories get none, unless the options name it or ask for a pull request. Throws Invalid if one is needed and missing.
      *
      * @param original the spec that is copied; a missing node if there is none
      */
@@ -126,7 +126,8 @@ public final class RepositoryOptions {
         var usual = GitToken.usualVariables(origin, context.variables());
         require(token.isPresent() || !delivers, "a pull request needs a token that may write to " + origin + "; "
                 + (usual.isEmpty() ? "" : "set " + usual.getFirst() + ", or ") + "name its variable with --token-env");
-        return token;
+        return token.filter(_ -> delivers || !new AnonymousAccess(context.variables())
+                .readsAll(named.urls().stream().map(RepositoryUrl::text).toList()));
     }
 
     private static List<String> originsOf(JsonNode original) {
@@ -150,10 +151,10 @@ public final class RepositoryOptions {
                 "--parallelism is " + parallelism + "; for repositories it may be 1 to " + MAX_PARALLELISM);
     }
 
-    /** Stores the token, and returns the name of its Secret. */
-    public static String store(GitToken token, KubeApi api, KubeObject swarm, Terminal terminal) {
-        var secret = token.store(api, swarm);
-        terminal.say("The token from " + token.variable() + " is in the Secret " + secret + ".");
-        return secret;
+    public static StoredToken store(GitToken token, KubeApi api, KubeObject swarm, Terminal terminal) {
+        var stored = token.store(api, swarm);
+        terminal.say("The token from " + token.variable() + " is in the Secret " + stored.secret().name()
+                + ". It is deleted with the last task that uses it.");
+        return stored;
     }
 }

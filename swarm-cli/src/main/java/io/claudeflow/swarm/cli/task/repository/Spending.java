@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.mesh.llm.Costs;
+import io.claudeflow.swarm.mesh.llm.DefaultBudget;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -27,9 +28,8 @@ public final class Spending {
                 ? " The budget of the whole swarm is " + tokens(limit.bigIntegerValue()) + "."
                 : "";
         if (each.isEmpty()) {
-            return Optional
-                    .of("The repositories may spend any number of tokens; --max-cost or --tokens sets a limit for each."
-                            + ofSwarm);
+            return Optional.of("Each repository has the default budget of " + tokens(BigInteger.valueOf(DefaultBudget.PER_CONVERSATION))
+                    + " for each candidate or subtask; --max-cost or --tokens changes it." + ofSwarm);
         }
         if (Templates.watchesIssues(template)) {
             return Optional.of("Each issue may spend " + each + "."

@@ -41,10 +41,10 @@ public final class PromptOptions {
     @Option(names = "--turns", paramLabel = "N", description = "The most answers of the model in each conversation. Default: 40, and 200 with a shell and inputs.")
     public @Nullable Integer turns;
 
-    @Option(names = "--tokens", paramLabel = "N", description = "The budget of the whole task, or of each repository or issue. No call starts once it is spent, so the last ones can exceed it. Default: no limit.")
+    @Option(names = "--tokens", paramLabel = "N", description = "The budget of the whole task, or of each repository or issue. No call starts once it is spent, so the last ones can exceed it. Default for a prompt: 1,000,000 for each candidate, or more for many items.")
     public @Nullable Long tokens;
 
-    @Option(names = "--max-cost", paramLabel = "DOLLARS", converter = MaxCost.class, description = "The same for what the calls cost, with cached tokens at their price. It needs the prices of the task's models. Default: no limit.")
+    @Option(names = "--max-cost", paramLabel = "DOLLARS", converter = MaxCost.class, description = "The same for what the calls cost, with cached tokens at their price. It needs the prices of the task's models, and replaces the default of --tokens.")
     public @Nullable BigDecimal maxCost;
 
     @Option(names = "--answer", paramLabel = "FILE", description = "The JSON Schema that the answer to the prompt has to fit.")

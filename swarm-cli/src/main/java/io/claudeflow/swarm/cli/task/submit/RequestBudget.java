@@ -11,7 +11,7 @@ import java.util.Locale;
 /**
  * Chooses the limits of a task that is always budgeted from its options, its defaults and the prices of its models. Pure.
  *
- * @param defaultTokens see {@link DefaultBudget}
+ * @param defaultTokens see {@link MeasuredBudget}
  */
 record RequestBudget(TaskRequest request, long defaultTokens) {
     /** The limits while the prices are not known, as in a dry run. */

@@ -31,6 +31,7 @@ import io.claudeflow.swarm.cli.task.table.Sample;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
+import io.claudeflow.swarm.mesh.llm.DefaultBudget;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.input.InputFiles;
@@ -135,11 +136,17 @@ public final class Submission {
     private TaskBudget budget(@Nullable KubeObject swarm) {
         if (share != null) {
             return share;
-        } else if (!request.alwaysBudgeted) {
+        } else if (!request.alwaysBudgeted && (swarm == null || !measuresDefault())) {
             return new TaskBudget(request.model.tokens, null, request.model.maxCost);
         }
         var names = items.sample(Objects.requireNonNullElse(request.items.sample, itemCount()));
         return budget(names.stream().map(this::content), items.documents() || request.items.each != null, swarm);
+    }
+
+    /** Whether this is a prompt whose default budget follows from the lengths of its items, although it is no job. */
+    private boolean measuresDefault() {
+        return !request.alwaysBudgeted && request.model.given() && request.items.given() && request.from == null
+                && request.model.tokens == null && request.model.maxCost == null;
     }
 
     /** Prints and returns the budget of a job with all these items, however many tasks they need. */
@@ -148,8 +155,9 @@ public final class Submission {
     }
 
     private TaskBudget budget(Stream<FileVersion> contents, boolean areFiles, @Nullable KubeObject swarm) {
-        var limits = new RequestBudget(request, DefaultBudget.of(request.vote.count(request.hasFiles()),
-                request.model.tokens == null ? contents : Stream.of(), areFiles, text, schema));
+        var limits = new RequestBudget(request, MeasuredBudget.of(request.vote.count(request.hasFiles()),
+                request.model.tokens == null ? contents : Stream.of(),
+                DefaultBudget.Item.of(areFiles, !request.model.tools.isEmpty()), text, schema));
         if (swarm == null) {
             return limits.withoutPrices();
         }
@@ -200,7 +208,8 @@ public final class Submission {
         var swarm = original != null && request.cluster == null
                 ? clusters.of(original)
                 : clusters.choose(request.cluster);
-        var fields = request.fields(text, budget(swarm));
+        var budget = budget(swarm);
+        var fields = request.fields(text, budget);
         var copied = original == null ? MissingNode.getInstance() : original.json().path("spec");
         var token = request.repositories.token(context, repositories, copied);
         var parallelism = request.repositories.given()
@@ -227,6 +236,7 @@ public final class Submission {
         var step = addWork(fields, listed, original, ItemOptions.upload(listed, api, swarm, terminal));
         if (original != null) {
             dropReplaced(original.json().withObject("/spec"));
+            dropMeasuredBudget(original);
         }
         if (files != null) {
             InputOptions.upload(files, fields, api, swarm, terminal);
@@ -239,8 +249,9 @@ public final class Submission {
                 ? null
                 : new Sample(step.path("items").size(),
                         Objects.requireNonNullElse(request.items.sampleOf, listed.names().size()));
-        var secret = token.map(found -> RepositoryOptions.store(found, api, swarm, terminal));
-        var sources = request.repositories.fields(repositories, secret.orElse(null), parallelism);
+        var stored = token.map(found -> RepositoryOptions.store(found, api, swarm, terminal));
+        var sources = request.repositories.fields(repositories, stored.map(found -> found.secret().name()).orElse(null),
+                parallelism);
         sources.writeTo(original == null ? fields : original.json().withObject("/spec"));
         sources.addSchedule(fields);
         if (original != null) {
@@ -248,11 +259,15 @@ public final class Submission {
         }
         var annotations = annotations(original);
         annotations.putAll(jobs == null ? Map.of() : jobs.annotations());
+        if (measuresDefault()) {
+            annotations.put(MeasuredBudget.ANNOTATION, String.valueOf(budget.tokens()));
+        }
         var annotating = tasks.annotating(annotations);
         Supplier<KubeObject> creation = () -> original == null
                 ? annotating.submit(request.draft(text), fields)
                 : annotating.copy(original, request.draft(text), fields.put("clusterRef", swarm.name()));
-        var task = jobs == null ? creation.get() : jobs.create(api, creation);
+        Supplier<KubeObject> withToken = () -> stored.map(found -> found.createTask(creation)).orElseGet(creation);
+        var task = jobs == null ? withToken.get() : jobs.create(api, withToken);
         RunContents.keepDigests(task, listed, () -> ServiceOptions.memory(api, swarm), terminal::warn);
         Spending.of(task, swarm).ifPresent(terminal::say);
         var output = new TaskOutput(api, terminal, sample, request.items.outputFile(context));
@@ -298,6 +313,14 @@ public final class Submission {
         Usage.require(task.path("subtasks").size() == 1,
                 "--from replaces the items of a task with one subtask; otherwise edit its manifest");
         return (ObjectNode) task.at("/subtasks/0");
+    }
+
+    /** A budget that was measured for the original's items does not fit other ones, so the copy gets the swarm's default. */
+    private void dropMeasuredBudget(KubeObject original) {
+        if ((request.items.given() || request.inputs.given()) && original.text("spec.budget.tokens")
+                .equals(original.map("metadata.annotations").get(MeasuredBudget.ANNOTATION))) {
+            original.json().withObject("/spec/budget").remove("tokens");
+        }
     }
 
     private void dropReplaced(ObjectNode original) {

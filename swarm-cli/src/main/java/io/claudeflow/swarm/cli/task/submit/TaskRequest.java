@@ -29,7 +29,7 @@ public final class TaskRequest {
     public @Nullable String script;
     /** The beginning of a generated name. */
     public String namePrefix = "prompt-";
-    /** Whether the task gets a {@link DefaultBudget} if no budget is given. Otherwise it then has no limit. */
+    /** Whether the command itself sets the default budget, and prints it. Otherwise it does so only for a prompt with items, and the swarm for other prompts. */
     public boolean alwaysBudgeted;
     /** In dollars. It replaces the default in tokens if the prices of all models are known. Null: the default is always in tokens. */
     public @Nullable BigDecimal defaultCost;

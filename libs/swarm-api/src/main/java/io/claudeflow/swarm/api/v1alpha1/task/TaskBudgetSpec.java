@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TaskBudgetSpec(
-        @JsonPropertyDescription("Input and output tokens of the task and of the tasks that it submits. Default: no limit.") //
+        @JsonPropertyDescription("Input and output tokens of the task and of the tasks that it submits. Default for a prompt without cost: 1,000,000 for each candidate or subtask, or more for many items.") //
         @Min(0) @Nullable Long tokens,
         @JsonPropertyDescription("Answers of the model in each conversation of executor llm. Default 40, and 200 with a shell and inputs.") //
         @Min(1) @Max(1_000) @Nullable Integer turns,

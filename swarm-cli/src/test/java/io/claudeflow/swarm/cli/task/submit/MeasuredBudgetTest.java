@@ -5,17 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.mesh.llm.DefaultBudget;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class DefaultBudgetTest {
+class MeasuredBudgetTest {
     private static long budget(int count, String text, boolean files, String prompt, @Nullable JsonNode schema) {
-        return DefaultBudget.of(1,
+        return MeasuredBudget.of(1,
                 Collections.nCopies(count, FileVersion.of(text.getBytes(StandardCharsets.UTF_8))).stream(),
-                files, prompt, schema);
+                DefaultBudget.Item.of(files, false), prompt, schema);
     }
 
     @Test
