@@ -54,6 +54,13 @@ for size, reused in (1, 0), (2, 2):
     sizes = each(sorted(Path().glob("*.txt")), script='wc -c <"$ITEM"', inputs=".", reuse="sizes")
     assert (sizes[2], sizes.reused) == (str(size), reused)
 
+# Two items write one path. A later step replaces, changes and deletes only what it has got.
+task = swarm.submit("echo last >out/base; echo more >>out/n~each.0.txt; rm out/n~each.1.txt", artifacts=["out"], subtasks=[
+    {"name": "each", "items": ["a", "b", "c"], "task": "mkdir out; echo $ITEM >out/n.txt; echo same >out/style; echo first >out/base"}])
+task.result()
+assert {file.name: file.read_text() for file in task.download("got")} == {
+    "base": "last\n", "n~each.0.txt": "a\nmore\n", "n~each.2.txt": "c\n", "style": "same\n"}
+
 # A call takes 110 tokens, so the budget ends in the second task.
 error = failure(range(1_200), prompt="SAY yes", budget={"tokens": 110 * 1_010})
 assert 1_000 < error.results.count("yes") < 1_060 and "budget" in error.errors[1_199], (error.results.count("yes"), error)

@@ -144,6 +144,7 @@ public final class TableParts {
         var table = results.table(terminal::warn);
         var selection = api.selection(first().swarm().namespace());
         boolean more = target.write(table, results.storeState(), first().name() + selection, terminal);
+        TableCollection.record(api, first(), target, terminal);
         return new Written(runs, table, RowsToCheck.summary(table,
                 RowsToCheck.taskToRetry(table, runs, first().name()) + selection, target, more));
     }
