@@ -183,10 +183,6 @@ public final class RunFiles implements AutoCloseable {
         return earlier;
     }
 
-    Set<Path> artifactsIn(WorkingCopy copy) throws IOException {
-        return artifacts.find(copy.folder().root());
-    }
-
     /** Whether the folder begins without anything that another step has produced. Call it after {@link #base}. */
     public boolean unchanged() {
         return earlier.isEmpty() && (earlierSubtasks.isEmpty() || !hasArtifacts());

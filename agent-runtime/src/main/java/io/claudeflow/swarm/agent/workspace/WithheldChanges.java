@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.workspace;
 
+import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class WithheldChanges {
         this.copy = copy;
         this.store = store;
         changes = files.earlier();
-        for (var artifact : files.artifactsIn(copy)) {
+        for (var artifact : ArtifactFiles.find(copy.folder().root(), files.artifactPaths())) {
             var path = artifact.toString();
             if (!copy.isUntouched(path, files.base().get(path))) {
                 Files.move(copy.folder().resolve(path), store.resolve(String.valueOf(artifacts.size())));
