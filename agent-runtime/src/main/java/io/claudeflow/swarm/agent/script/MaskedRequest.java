@@ -16,11 +16,14 @@ public final class MaskedRequest {
 
     private MaskedRequest() {}
 
-    /** Returns the body itself if it has no secret. */
+    /** Returns the body itself if it has no secret. Its texts are searched one by one, because clients escape them in different ways. */
     public static String of(String body, SecretMask mask) {
-        return mask.count(body) == 0
-                ? body
-                : JsonValues.parse(body).map(json -> masked(json, false, mask).toString()).orElseGet(() -> mask.on(body));
+        var json = mask.isEmpty() ? null : JsonValues.parse(body).orElse(null);
+        if (json == null) {
+            return mask.on(body);
+        }
+        var masked = masked(json.deepCopy(), false, mask);
+        return masked.equals(json) ? body : masked.toString();
     }
 
     private static JsonNode masked(JsonNode json, boolean isText, SecretMask mask) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,32 @@ class CostIT {
         provider.chatUsage = turn -> "{\"prompt_tokens\": " + 3_000 * (turn.outputs().size() + 1)
                 + ", \"completion_tokens\": 100, \"prompt_tokens_details\": {\"cached_tokens\": "
                 + 3_000 * turn.outputs().size() + "}}";
+    }
+
+    @Test
+    void aPromptWithoutABudgetStopsAtTheDefaultAndGoesOnWhenItIsRaised() {
+        provider.model = turn -> turn.outputs().size() < 4 ? ScriptedProvider.shell("true") : "SAY Done.";
+        provider.chatUsage = _ -> "{\"prompt_tokens\": 10, \"completion_tokens\": 399990}";
+
+        var status = llm.run("unbudgeted", "executor: llm, tools: [shell]", "Go.");
+
+        assertTrue(status.path("message").asText().contains("1000000 tokens is spent (1200000 were used); this is the default"),
+                status::toString);
+        terminal.ok("swarm task retry -n costs unbudgeted --tokens 3000000 --wait").says("Done.");
+    }
+
+    @Tag("thorough")
+    @Test
+    void theDefaultFollowsTheItemsOfATaskButNotThoseOfItsOriginal() {
+        var budgetOf = "kubectl -n costs get swarmtask %s -o jsonpath={.spec.budget.tokens}";
+        var submit = "swarm task submit -n costs --type absent --rows rows.csv --name ";
+
+        terminal.ok("seq 0 10000 > rows.csv; " + submit + "many --prompt Go.").says("budget: 50,000,000 tokens");
+        terminal.ok("seq 0 3 > rows.csv; " + submit + "few --from many");
+
+        assertEquals("50000000", terminal.value(budgetOf.formatted("many")));
+        assertEquals("", terminal.value(budgetOf.formatted("few")));
+        terminal.ok("kubectl -n costs delete swarmtask many few");
     }
 
     private boolean wasToldToFinish() {

@@ -200,6 +200,10 @@ final class FileTools {
             throw new IOException(path + " is not UTF-8; replace it with write_file");
         }
         int at = text.indexOf(old);
+        if (at < 0 && old.contains(SecretMask.STARS) && mask.on(text).contains(old)) {
+            throw new IOException(
+                    "old has " + SecretMask.STARS + ", which stands for a secret; choose a text before or after it");
+        }
         if (at < 0) {
             throw new IOException(
                     "old occurs nowhere in the file; " + nearMiss(text, old, arguments.path("new").asText()));
