@@ -6,200 +6,28 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.documents.book.Book;
-import io.claudeflow.swarm.documents.book.Draft;
-import io.claudeflow.swarm.documents.book.Mark;
 import io.claudeflow.swarm.documents.book.StoreState;
 import io.claudeflow.swarm.documents.book.Subject;
 import io.claudeflow.swarm.documents.sheet.OwnParts;
 import io.claudeflow.swarm.documents.xlsx.NotUpdatableException;
 import io.claudeflow.swarm.documents.xlsx.XlsxFile;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipFile;
-import org.apache.poi.ss.usermodel.DataFormatter;
-import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.util.AreaReference;
 import org.apache.poi.ss.util.CellReference;
-import org.apache.poi.xssf.usermodel.XSSFCell;
-import org.apache.poi.xssf.usermodel.XSSFClientAnchor;
-import org.apache.poi.xssf.usermodel.XSSFSheet;
-import org.apache.poi.xssf.usermodel.XSSFWorkbook;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** docs/reference/output-files.md. The columns A to E are item, payer, total, confirmed and the key. */
-class WorkbookUpdateTest {
-    private static final long HEAP = 50_000_000;
-    private static final String A = "a Ada 11";
-    private static final String B = "b Bob 12";
-    private static final String C = "c Cyd 13";
-    private static final String D = "d Dan 14";
-    private static final StoreState SCRIPT = new StoreState(_ -> true, true, false, _ -> false);
-    private static final StoreState REDONE = new StoreState(_ -> true, true, true, _ -> true);
-
-    private Path file = Path.of("");
-
-    @BeforeEach
-    void writeThreeRows(@TempDir Path folder) throws IOException {
-        file = folder.resolve("t.xlsx");
-        create(table(A, B, C));
-    }
-
-    /** Each item is its name, its payer and its total, of which the last two are its content unless a fourth word is. One that has only a name has failed. */
-    private static OutputTable table(String... items) {
-        var rows = new ArrayList<List<JsonCells.Cell>>();
-        var origins = new ArrayList<OutputTable.Origin>();
-        for (var item : items) {
-            var words = item.split(" ", -1);
-            boolean failed = words.length == 1;
-            origins.add(new OutputTable.Origin(rows.size(), words[0], OutputTable.Lookup.NONE,
-                    failed ? "" : words.length > 3 ? words[3] : words[1] + words[2], "", "", failed));
-            rows.add(List.of(JsonCells.Cell.of(words[0]), failed ? JsonCells.Cell.EMPTY : JsonCells.Cell.of(words[1]),
-                    failed ? JsonCells.Cell.EMPTY : new JsonCells.Cell(words[2], JsonCells.Type.NUMBER)));
-        }
-        var fields = List.of("item", "payer", "total");
-        return new OutputTable(fields, fields, rows, 0, false, origins, Map.of("payer", "/payer", "total", "/total"),
-                List.of());
-    }
-
-    private String update(String... items) throws IOException {
-        return update(WorkbookDrafts.of(table(items)), StoreState.COMPLETE);
-    }
-
-    private String update(List<Draft> drafts, StoreState store) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        Book.Report report;
-        try (var book = Book.open(file, HEAP)) {
-            report = book.write(drafts, store, bytes);
-        }
-        Files.write(file, bytes.toByteArray());
-        return report.notices() + " " + report.warnings() + (report.toCheck() ? " TO_CHECK" : "")
-                + (report.loss() == null ? "" : " COPY");
-    }
-
-    private XSSFWorkbook open() throws IOException {
-        return new XSSFWorkbook(new ByteArrayInputStream(Files.readAllBytes(file)));
-    }
-
-    private void edit(Consumer<XSSFSheet> change) throws IOException {
-        try (var workbook = open(); var out = Files.newOutputStream(file)) {
-            change.accept(workbook.getSheetAt(0));
-            workbook.write(out);
-        }
-    }
-
-    private static XSSFCell cell(XSSFSheet sheet, String address) {
-        var at = new CellReference(address);
-        var row = sheet.getRow(at.getRow()) == null ? sheet.createRow(at.getRow()) : sheet.getRow(at.getRow());
-        return row.getCell(at.getCol(), Row.MissingCellPolicy.CREATE_NULL_AS_BLANK);
-    }
-
-    /** A formula is shown in place of its result. */
-    private static String text(XSSFCell cell) {
-        var formatter = new DataFormatter();
-        formatter.setUseCachedValuesForFormulaCells(false);
-        return formatter.formatCellValue(cell);
-    }
-
-    /** Exchanges the values of two cells. */
-    private static void swap(XSSFSheet sheet, String one, String other) {
-        var texts = List.of(text(cell(sheet, other)),
-                text(cell(sheet, one)));
-        for (int at = 0; at < 2; at++) {
-            var cell = cell(sheet, at == 0 ? one : other);
-            if (texts.get(at).matches("[0-9]+")) {
-                cell.setCellValue(Double.parseDouble(texts.get(at)));
-            } else {
-                cell.setCellValue(texts.get(at));
-            }
-        }
-    }
-
-    /** The cells below the headings that are neither empty nor keys, with their marks. */
-    private List<String> rows() throws IOException {
-        try (var workbook = open()) {
-            var sheet = workbook.getSheetAt(0);
-            return IntStream.rangeClosed(1, sheet.getLastRowNum())
-                    .mapToObj(row -> IntStream.range(0, 10)
-                            .mapToObj(column -> shown(cell(sheet, new CellReference(row, column).formatAsString())))
-                            .filter(text -> !text.isEmpty() && !text.matches("k\\p{XDigit}{12}"))
-                            .collect(Collectors.joining(" ")))
-                    .toList();
-        }
-    }
-
-    private static String shown(XSSFCell cell) {
-        var colour = cell.getCellStyle().getFillForegroundXSSFColor();
-        var text = text(cell).replaceFirst("[:,].*", "");
-        for (var mark : Mark.values()) {
-            if (colour != null && ("FF" + mark.colour()).equals(colour.getARGBHex())) {
-                return text + "[" + mark + "]";
-            }
-        }
-        return text;
-    }
-
-    private String note(String address) throws IOException {
-        try (var workbook = open()) {
-            return cell(workbook.getSheetAt(0), address).getCellComment().getString().getString();
-        }
-    }
-
-    /** The JSON of the hidden sheet. */
-    private String record() throws IOException {
-        try (var workbook = open()) {
-            var base64 = text(cell(workbook.getSheet(OwnParts.RECORD_SHEET), "A2"));
-            return new String(new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(base64)))
-                    .readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
-
-    /** The item A with a row for each part. */
-    private static OutputTable lines(String... parts) {
-        var fields = List.of("item", "payer", "total", "lines.part");
-        var rows = Stream.of(parts)
-                .map(part -> Stream.concat(table(A).rows().getFirst().stream(), Stream.of(JsonCells.Cell.of(part)))
-                        .toList())
-                .toList();
-        var origins = IntStream.range(0, parts.length)
-                .mapToObj(at -> new OutputTable.Origin(0, "a", OutputTable.Lookup.NONE, "Ada11", "/lines/" + at,
-                        "{\"part\":\"" + parts[at] + "\"}", false))
-                .toList();
-        return new OutputTable(fields, fields, rows, 0, false, origins,
-                Map.of("payer", "/payer", "total", "/total", "lines.part", "/lines/*/part"), List.of());
-    }
-
-    private void create(OutputTable table) throws IOException {
-        try (var out = Files.newOutputStream(file)) {
-            TableFormat.XLSX.write(table, out, _ -> {});
-        }
-    }
-
-    private List<String> edits() {
-        return WorkbookEdits.read(file, HEAP, _ -> Set.of(), _ -> {})
-                .stream()
-                .map(edit -> edit.item() + edit.path() + "=" + edit.value().text())
-                .toList();
-    }
-
+/** docs/reference/output-files.md. */
+class WorkbookUpdateTest extends WorkbookFixture {
     @Test
     void aChangedCellStaysAndIsToCheckOnceItsItemHasChanged() throws IOException {
         edit(sheet -> cell(sheet, "C3").setCellValue(99));
@@ -234,94 +62,6 @@ class WorkbookUpdateTest {
         edit(sheet -> cell(sheet, "F2").setCellValue("paid"));
         update("a Dan 14", "b Ada 11", "c Bob 12", "d Cyd 13");
         assertEquals(List.of("b Ada 11 paid", "c Bob 12", "d Cyd 13", "a Dan 14"), rows());
-    }
-
-    @Test
-    void anotherDocumentUnderTheSameNameGetsItsOwnRow() throws IOException {
-        edit(sheet -> cell(sheet, "F2").setCellValue("paid"));
-        var said = update("a Ada 15", B, C);
-        assertEquals(List.of("a[EARLIER] Ada 11 paid not in the last run", B, C, "a Ada 15"), rows());
-        assertTrue(said.endsWith("delete its earlier row: row 2]"), said);
-        assertTrue(update("a Ada 15", B, C).endsWith("stay: row 2] []"));
-    }
-
-    @Test
-    void anEarlierRowIsToCheckIfAnotherRowHasItsContent() throws IOException {
-        update(A, "twin Ada 11");
-        assertTrue(update("twin Ada 11").endsWith("same content: row 2] TO_CHECK"));
-        assertEquals("a[TO_CHECK] Ada 11 not in the last run", rows().getFirst());
-    }
-
-    @Test
-    void aValueStaysIfANewAnswerForTheSameContentDiffers() throws IOException {
-        for (int run = 0; run < 2; run++) {
-            assertTrue(update("a Ada 200 Ada11", B, C).endsWith("confirm the rows: C2] TO_CHECK"));
-            assertEquals("a[TO_CHECK] Ada 11[TO_CHECK] a new answer differs from the marked cells", rows().getFirst());
-            assertTrue(note("C2").contains("has 200."), note("C2"));
-        }
-        assertEquals(List.of(), edits());
-        edit(sheet -> cell(sheet, "D2").setCellValue("x"));
-        assertEquals(List.of("a/payer=Ada", "a/total=11"), edits());
-
-        edit(sheet -> cell(sheet, "D2").setBlank());
-        edit(sheet -> cell(sheet, "C2").setCellValue(200));
-        update("a Ada 200 Ada11", B, C);
-        assertEquals("a Ada 200", rows().getFirst());
-    }
-
-    @Test
-    void aRetryReplacesAValueAndItsNoteKeepsTheEarlierOnes() throws IOException {
-        assertTrue(update(WorkbookDrafts.of(table("a Ada 200 Ada11")), REDONE).contains("earlier ones: C2"));
-        update(WorkbookDrafts.of(table("a Ada 300 Ada11")), REDONE);
-        update("a Ada 300 Ada11");
-        update(B);
-        assertEquals("a[EARLIER] Ada 300 not in the last run", rows().getFirst());
-        assertEquals("Earlier value: 200\nEarlier value: 11", note("C2"));
-    }
-
-    @Test
-    void aWorkbookIsCopiedIfTheNoteOfAPersonLeavesNoRoomForAnEarlierValue() throws IOException {
-        edit(sheet -> {
-            var note = sheet.createDrawingPatriarch().createCellComment(new XSSFClientAnchor(0, 0, 0, 0, 2, 1, 4, 3));
-            note.setString("mine");
-        });
-        assertTrue(update(WorkbookDrafts.of(table("a Ada 200 Ada11")), REDONE).endsWith("COPY"));
-        assertEquals("mine", note("C2"));
-    }
-
-    @Test
-    void anElementThatANewAnswerLacksStaysAndAFurtherOneSaysThatItIsNew() throws IOException {
-        create(lines("bolt", "nut"));
-        assertTrue(update(WorkbookDrafts.of(lines("bolt")), StoreState.COMPLETE).endsWith("row 3] TO_CHECK"));
-        assertEquals(List.of(A + " bolt", "a[TO_CHECK] Ada 11 nut a new answer lacks this element"), rows());
-
-        update(WorkbookDrafts.of(lines("bolt", "nut", "pin")), StoreState.COMPLETE);
-        assertEquals(List.of(A + " bolt", A + " nut", A + " pin"), rows());
-        assertEquals("Earlier value: nothing", note("D4"));
-
-        update(WorkbookDrafts.of(lines("bolt", "nut")), REDONE);
-        assertEquals("a[EARLIER] the answer no longer has this element", rows().get(2));
-        assertEquals("Earlier value: pin\nEarlier value: nothing", note("D4"));
-    }
-
-    @Test
-    void theRecordHasNoValues() throws IOException {
-        create(lines("DE02120300000000202051"));
-        edit(sheet -> cell(sheet, "B2").setCellValue("Zoe"));
-        update(WorkbookDrafts.of(lines("DE02120300000000202051")), StoreState.COMPLETE);
-        var record = record().replace("Ada11", "");
-        assertTrue(record.contains("lines.part"), record);
-        assertEquals(List.of(), Stream.of("DE02", "Ada", "Zoe", "\"a\"").filter(record::contains).toList());
-    }
-
-    @Test
-    void aHiddenColumnDoesNotRepeatTheValuesOfVisibleOnes() throws IOException {
-        var own = table(A);
-        create(new OutputTable(own.headings(), own.fields(), own.rows(), 0, false, own.origins(), own.paths(),
-                List.of(new OutputTable.Tab(OutputTable.FIRST_TAB, own, Set.of("payer")))));
-        assertEquals(List.of("a 11"), rows());
-        update(A);
-        assertEquals(List.of("a 11 Ada"), rows(), "the column is added once no other one shows its values");
     }
 
     @Test
