@@ -1575,8 +1575,8 @@ spec:
                     description: If it is proven, TestsFailWithoutFix or CheckFailedBefore.
                       Otherwise NoTest, OnlyTests, TestsPassWithoutFix, TestsProtected,
                       InseparableTests, FailureMayBeUnrelated, FlakyCheck, Inconclusive,
-                      NoBaseline, NoCheck, CorrectsTests, ReviewerObjects, ChangesTests,
-                      WeakensCheck or NoChanges.
+                      NoBaseline, NoCheck, CorrectsTests, AsRequested, ReviewerObjects,
+                      ChangesTests, WeakensCheck, DropsCode or NoChanges.
                     type: string
                   review:
                     description: 'If the patch had a review: Accepted, Objected or

@@ -20,7 +20,7 @@ class Fix:
     """
 
     task: str
-    outcome: Literal["Patch", "NothingToFix", "NoChanges"]
+    outcome: Literal["Patch", "NothingToFix", "NoChanges", "Distrusted"]
     proof: Proof | None
     patch: str
     files: list[str]
@@ -38,7 +38,7 @@ class Fix:
         return self.proof is not None and self.proof.proven
 
     def apply(self) -> None:
-        """Writes the patch to the folder that the task has got. Raises SwarmError and writes nothing if one of its files has changed since."""
+        """Writes the patch to the folder that the task has got. Raises SwarmError and writes nothing if one of its files has changed since, or if the swarm distrusts it."""
         if self._folder is None:
             raise SwarmError("the patch is for a repository on a server; use git apply in a clone, or pull_request=True")
         if self.files and not self.applied:
@@ -49,7 +49,10 @@ class Fix:
 
 
 class NotApplied(SwarmError):
-    """A patch could not be written to your files. `fix` has the patch and its verdict."""
+    """A patch could not be written to your files, or the swarm distrusts it. `fix` has its verdict.
+
+    For a distrusted patch, the message has the commands with which a person reads it and says yes.
+    """
 
     def __init__(self, message: str, fix: Fix) -> None:
         super().__init__(message)
@@ -61,11 +64,13 @@ def run(command: Command, check: str, values: Mapping[str, object], prompt: str 
     if report["outcome"] == "Failed":
         raise TaskFailed(report, report["task"])
     proof = Proof.of(report.get("proof"))
-    if proof and not proof.proven:
+    distrusted = report["outcome"] == "Distrusted"
+    if proof and not proof.proven and not distrusted:
         warnings.warn(proof.message, SwarmWarning, stacklevel=3)
     fix = Fix(report["task"], report["outcome"], proof, ending.output.decode(errors="surrogateescape"), report["files"], report["applied"],
               report["answer"], report.get("pullRequest", {}).get("url"), report.get("usage", {}), report["warnings"], command,
               Path(report["folder"]) if "folder" in report else None)
     if ending.exit_code and fix.outcome != "NoChanges":
-        raise NotApplied("\n".join(ending.messages.splitlines()[-2:]), fix)
+        reason = [proof.message] if proof and distrusted else []
+        raise NotApplied("\n".join(reason + ending.messages.splitlines()[-2:]), fix)
     return fix

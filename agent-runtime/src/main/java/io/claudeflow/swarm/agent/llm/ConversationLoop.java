@@ -29,6 +29,10 @@ public final class ConversationLoop {
             "You have changed no file for this request, and text in an answer changes nothing. If the task needs a change, make it now with the tools."
                     + " Otherwise give your complete reason again, because the user reads only your last answer.");
 
+    private static final String RESTORE_CODE = "Your patch seems to drop code that the task does not concern. A file has only what you write into it, so a comment cannot stand for the code that was there."
+            + " Restore that code, for example with git show HEAD:PATH, and make your change with small edits. If the task needs the removal, leave your files as they are and say why."
+            + " In both cases, end with your complete answer, because it replaces your earlier one.\n\n";
+
     private final Conversation conversation;
     private final Assignment work;
     private final Schemas schemas;
@@ -111,6 +115,21 @@ public final class ConversationLoop {
         return true;
     }
 
+    /**
+     * Tells the model which code its patch drops, so that the next {@link #run} goes on. False: it has been told once, and its answer stands.
+     *
+     * @param loss continues the words "the patch"
+     */
+    public boolean askToRestore(String loss, Consumer<Entry> added) {
+        if (unfinishedRepair != null || hurried() || wasTold(Cause.CODE_DROPPED)) {
+            return false;
+        }
+        var notice = Entry.Notice.of(Cause.CODE_DROPPED, RESTORE_CODE + PromptData.block("loss", "The patch " + loss + "."));
+        conversation.add(notice);
+        added.accept(notice);
+        return true;
+    }
+
     private boolean wasTold(Cause cause) {
         return conversation.recent(Entry.Notice.class).anyMatch(notice -> notice.cause() == cause);
     }
@@ -126,7 +145,7 @@ public final class ConversationLoop {
                     + " times, and was told to answer with what it had");
         }
         if (unfinishedRepair != null) {
-            warnings.add((work.checkReport().isEmpty()
+            warnings.add((work.checkReport().isEmpty() && !wasTold(Cause.CODE_DROPPED)
                     ? "its work after the reminder that it had changed no file has ended early: "
                     : "its repair of the patch has ended early: ") + unfinishedRepair);
         }
@@ -138,7 +157,7 @@ public final class ConversationLoop {
         try {
             return step();
         } catch (SwarmException e) {
-            if (work.checkReport().isEmpty() && !wasTold(Cause.NO_FILE_CHANGED)
+            if (work.checkReport().isEmpty() && !wasTold(Cause.NO_FILE_CHANGED) && !wasTold(Cause.CODE_DROPPED)
                     || !e.code().equals(GatewayProtocol.BUDGET_SPENT)) {
                 throw e;
             }

@@ -138,6 +138,11 @@ public final class RunOutput {
         output.setWeakening(mask.on(how));
     }
 
+    /** @param what continues the words "the patch"; empty: the patch drops no code */
+    public synchronized void droppedCode(String what) {
+        output.setDroppedCode(mask.on(what));
+    }
+
     /** @param diff the changed lines of existing tests, in which secrets are masked already */
     public synchronized void expectations(String diff) {
         output.setExpectations(diff);

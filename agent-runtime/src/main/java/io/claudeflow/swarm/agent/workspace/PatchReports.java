@@ -2,6 +2,7 @@ package io.claudeflow.swarm.agent.workspace;
 
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
+import io.claudeflow.swarm.workspace.check.DroppedCode;
 import io.claudeflow.swarm.workspace.check.RemovedFiles;
 import io.claudeflow.swarm.workspace.check.TestChanges;
 import io.claudeflow.swarm.workspace.files.ChangedTests;
@@ -12,14 +13,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * Tells the ledger and the user what a step's patch has, and what it lacks.
  *
  * @param baselineReport how the check has ended on the unchanged inputs; empty: the step has not been told
+ * @param request the task's prompt or script, and its parameters
  */
-record PatchReports(RunOutput output, String baselineReport) {
+record PatchReports(RunOutput output, String baselineReport, String request) {
     private static final int MAX_NAMED = 3;
 
     /**
@@ -38,11 +41,17 @@ record PatchReports(RunOutput output, String baselineReport) {
         output.patch(patch.text(), patch.bytes(), changedTest.orElse(""));
         output.found(CheckInputs.finding(added, protect, inputs));
         reportWeakening(added);
+        output.droppedCode(droppedCode(added).orElse(""));
         if (changedTest.isEmpty() && !continued.isEmpty()) {
             ChangedTests.first(changes)
                     .ifPresent(path -> output
                             .warn("the earlier patch, which this one includes, changes existing tests in " + path));
         }
+    }
+
+    /** Which code the patch drops although the task does not concern that code. It continues the words "the patch". */
+    Optional<String> droppedCode(Changes patch) throws IOException {
+        return DroppedCode.in(patch, request + "\n" + baselineReport);
     }
 
     /** What only a run of the check can show is reported by the step that checks the patch. */

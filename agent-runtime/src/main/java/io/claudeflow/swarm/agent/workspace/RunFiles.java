@@ -87,7 +87,7 @@ public final class RunFiles implements AutoCloseable {
                 .filter(input -> input.getVariable().equals(AgentVariables.BASELINE) && input.getSaidCount() > 0)
                 .map(input -> input.getSaid(0).getText())
                 .findFirst()
-                .orElse(""));
+                .orElse(""), assign.getScript() + "\n" + String.join("\n", assign.getParametersMap().values()));
         if (key.path().equals(StepKey.BASELINE_AGAIN)) {
             output.repeatsStep();
         }
@@ -348,6 +348,12 @@ public final class RunFiles implements AutoCloseable {
     /** Whether the copy has changes other than artifacts and those of {@link #continued}. */
     public boolean hasNewChanges(WorkingCopy copy) throws IOException {
         return !copy.changesWithout(artifacts.find(copy.folder().root())).sameAs(Changes.of(continued()));
+    }
+
+    /** Which code of the inputs the copy has lost, although the task does not concern that code. It continues the words "the patch". */
+    public Optional<String> droppedCode(WorkingCopy copy) throws IOException {
+        return reports.droppedCode(
+                copy.changesWithout(artifacts.find(copy.folder().root())).since(Changes.of(continued())));
     }
 
     /** Returns the state of a folder that a checkpoint keeps. It includes artifacts even if git ignores them. */

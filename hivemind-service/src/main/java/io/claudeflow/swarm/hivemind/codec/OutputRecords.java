@@ -4,6 +4,7 @@ import io.claudeflow.swarm.hivemind.codec.v1.OutputRecord;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
+import java.util.Optional;
 
 /** Converts the output of steps to records of the file format and back. */
 final class OutputRecords {
@@ -31,6 +32,7 @@ final class OutputRecords {
                 .setExpectations(output.tests().expectations())
                 .setFailedTest(output.tests().failedTest())
                 .setPassedTest(output.tests().passedTest());
+        Optional.ofNullable(output.tests().droppedCode()).ifPresent(record::setDroppedCode);
         var sources = output.sources();
         if (sources != null) {
             record.setSources(OutputRecord.Sources.newBuilder()
@@ -63,7 +65,7 @@ final class OutputRecords {
                 record.getPatchSize(), record.getChangedTest(), record.getReused(),
                 new StepOutput.Tests(TestFinding.named(record.getTestFinding()), record.getTestFilesList(),
                         record.getWeakening(), record.getExpectations(), record.getFailedTest(),
-                        record.getPassedTest()),
+                        record.getPassedTest(), record.hasDroppedCode() ? record.getDroppedCode() : null),
                 record.hasSources() ? read(record.getSources()) : null, record.getKeyRefused());
     }
 

@@ -162,7 +162,7 @@ class GoldenVotesTest {
             var tests = new StepOutput.Tests(
                     path.startsWith(StepKey.CANDIDATE) ? TestFinding.TESTS_AND_FIX : TestFinding.CHECK_FAILED,
                     List.of(),
-                    path.equals("candidate/1") ? "adds `# noqa` to a.py" : "", "-1\n+2", "test_a", "test_b");
+                    path.equals("candidate/1") ? "adds `# noqa` to a.py" : "", "-1\n+2", "test_a", "test_b", null);
             commands.add(new LedgerCommand.Assign(key, Samples.assignment("a")));
             commands.add(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 1, "x", false, 7, "",
                     path.equals("review/0") ? "Objected: It returns 12." : "",
@@ -179,6 +179,21 @@ class GoldenVotesTest {
         assertEquals(11, FeatureLevels.level(image));
         assertEquals("the reviewer objects: It returns 12",
                 VoteSummary.allCandidates(image.tasks().getFirst()).getFirst().whyNot());
+    }
+
+    @Test
+    void aCandidateReportsTheCodeThatItDrops() throws IOException {
+        var commands = new ArrayList<LedgerCommand>();
+        for (var dropped : List.of("removes `tax` from cart.py", "")) {
+            commands.add(new LedgerCommand.StepFinished(new StepKey("t", "candidate/0", 1), "a",
+                    LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, "", "",
+                    new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "", false,
+                            new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), "", "", "", "", dropped))));
+        }
+        var entry = new LedgerEntry(11, 1, 1, 1, 1, commands);
+
+        assertEquals(entry,
+                EntryCodec.read(ByteBuffer.wrap(golden("entry-11-dropped-code.bin", EntryCodec.write(entry)))));
     }
 
     /** A swarm of release 0.4.0 wrote it, while one vote waited for approval in its second round. */

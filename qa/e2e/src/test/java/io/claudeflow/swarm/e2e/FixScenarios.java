@@ -78,27 +78,55 @@ abstract class FixScenarios {
     }
 
     @Test
-    void anObjectionBeginsTheVerdictAndIsTheLastThingThatApplySays() {
+    void aPatchWithAnObjectionIsAppliedOnlyByThePrintedCommand() {
         files.provider.reviewer = _ -> ScriptedProvider.review(true, "It only pleases the check.");
 
-        var lines = terminal.stdout(FIX + " --apply 2>&1").lines();
+        var output = terminal.exitsWith(1, FIX + " --apply > fix.patch")
+                .says("The swarm distrusts this patch", "the reviewer objects: It only pleases the check.");
+        var task = taskOf(output.content());
+        terminal.exitsWith(1, "swarm task diff --apply " + task).says("--apply --yes");
+        terminal.exitsWith(1, "swarm task diff " + task + " > shown.patch");
+        terminal.ok("test ! -s fix.patch; grep -Fx '| +right' shown.patch; ! git apply shown.patch");
+        terminal.exitsWith(1, "swarm task wait " + task).says("The swarm distrusts this patch");
+        assertEquals("wrong", terminal.value("cat f"));
 
-        var objection = "Not proven: the reviewer objects: It only pleases the check.";
-        int won = lines.indexOf("candidate/0 has won, because it passed the check.");
-        assertTrue(won > 0 && lines.get(won - 1).startsWith(objection), lines::toString);
-        new Text("the last lines", String.join("\n", lines.subList(lines.size() - 3, lines.size())))
-                .says("!! WARNING: THE REVIEWER OBJECTS", objection, "git apply --reverse");
+        terminal.ok(output.content().replaceFirst("(?s).*say yes with: ([^\n]*).*", "$1"));
+        assertEquals("right", terminal.value("cat f"));
     }
 
     @Tag("thorough")
     @Test
-    void aPatchThatWeakensTheCheckIsAppliedWithAWarning() {
+    void aRemovedTestIsAppliedOnlyIfThePromptAsksForThatAndTheReviewerAgrees() {
         terminal.ok("mkdir tests; echo false > tests/test_a.sh; echo true > tests/test_b.sh");
         files.candidates("rm tests/test_a.sh");
+        var fix = "swarm fix 'cat tests/* | sh -e' --candidates 1 --apply";
 
-        var task = terminal.value("swarm fix 'cat tests/* | sh -e' --candidates 1 2>&1 | sed -n 's/^task: //p'");
+        terminal.exitsWith(1, fix).says("The swarm distrusts this patch", "removes tests/test_a.sh");
+        terminal.exitsWith(1, fix + " --prompt 'Repair the test.'");
+        terminal.ok("test -e tests/test_a.sh");
 
-        terminal.ok("swarm task diff --apply " + task).says("!! WARNING: THIS PATCH WEAKENS THE CHECK.");
+        files.provider.reviewer = _ -> ScriptedProvider.reviewOfRemovals(true);
+        terminal.ok(fix + " --prompt 'Remove the obsolete test.'").says("the request asks for that");
+        terminal.ok("test ! -e tests/test_a.sh");
+    }
+
+    @Tag("thorough")
+    @Test
+    void codeThatACommentReplacesGoesBackToTheModelAndIsNotApplied() {
+        terminal.ok("for n in $(seq 19); do printf 'def f%s():\\n    return %s\\n' $n $n; done >> f");
+        var rewrite = shell("cp f $TMPDIR/f; printf 'right\\n# ... (keep existing code)\\n' > f");
+        files.provider.model = turn -> turn.outputs().isEmpty() ? rewrite : "SAY Done.";
+
+        terminal.exitsWith(1, FIX + " --apply").says("drops code", "keep existing code").doesNotSay("Proven:");
+        terminal.ok("grep wrong f");
+
+        files.provider.model = turn -> turn.outputs().isEmpty()
+                ? rewrite
+                : turn.outputs().size() == 1 && turn.request().toString().contains("seems to drop code")
+                        ? shell("sed s/wrong/right/ $TMPDIR/f > f")
+                        : "SAY Done.";
+        terminal.ok(FIX + " --apply").says("Proven:");
+        terminal.ok("grep right f; grep f19 f");
     }
 
     @Test

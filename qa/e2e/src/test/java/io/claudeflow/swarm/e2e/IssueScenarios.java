@@ -89,7 +89,7 @@ abstract class IssueScenarios {
     }
 
     @Test
-    void anIssuesCandidatesTakeTurnsAndAnObjectionKeepsTheIssueOpen() {
+    void anIssuesPatchWithAnObjectionIsDeliveredOnlyAfterAYesAndKeepsTheIssueOpen() {
         var repository = repositoryWithABug("in-turn");
         files.candidates("echo right cheat > f", "echo right > f");
         provider.reviewer = turn -> ScriptedProvider.review(true,
@@ -100,6 +100,12 @@ abstract class IssueScenarios {
         repository.label(issue, LABEL);
 
         watchIssues(repository, "--check 'grep right f' --in-turn --candidates 2");
+        var refusal = Awaitility.await("the comment names the command that says yes")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> String.join("\n", repository.commentsBy(SWARM, issue)), text -> text.contains("--yes"));
+        assertEquals(List.of(), repository.pullRequestStates(), "a distrusted patch gets no pull request");
+
+        terminal.ok(refusal.replaceFirst("(?s).*(swarm task retry .*? --yes).*", "$1 --wait"));
         awaitReportOfAPullRequest(repository, issue);
 
         var pull = repository.pullRequest(issue + 1);

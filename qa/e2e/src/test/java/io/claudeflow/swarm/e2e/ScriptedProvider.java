@@ -35,7 +35,9 @@ final class ScriptedProvider implements AutoCloseable {
     static final String KEY = "sk-provider-3f9a71c2";
     static final int INPUT = 100;
     static final int OUTPUT = 10;
-    static final Function<Turn, String> ACCEPTING = _ -> review(false, "The patch does what was asked.");
+    static final Function<Turn, String> ACCEPTING = turn -> turn.asksAboutRemovals()
+            ? reviewOfRemovals(false)
+            : review(false, "The patch does what was asked.");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     final List<Turn> served = new CopyOnWriteArrayList<>();
@@ -63,6 +65,11 @@ final class ScriptedProvider implements AutoCloseable {
     record Turn(JsonNode request, String prompt, List<String> outputs) {
         boolean isReview() {
             return prompt.startsWith("Review the patch below.");
+        }
+
+        /** Whether this review has to say if the request asks for what the patch removes. */
+        boolean asksAboutRemovals() {
+            return isReview() && prompt.contains("Set requested to true");
         }
     }
 
@@ -104,6 +111,12 @@ final class ScriptedProvider implements AutoCloseable {
     /** The reply of a reviewer who thinks that the patch needs a test. */
     static String review(boolean objects, String reason) {
         return "SAY " + JSON.valueToTree(Map.of("reason", reason, "objects", objects, "needsTest", true));
+    }
+
+    /** The reply of a reviewer without an objection, who has been asked whether the request needs what the patch removes. */
+    static String reviewOfRemovals(boolean requested) {
+        return "SAY " + JSON.valueToTree(
+                Map.of("reason", "I have read the removal.", "objects", false, "needsTest", true, "requested", requested));
     }
 
     static String call(String tool, Map<String, ?> arguments) {

@@ -23,11 +23,11 @@ import picocli.CommandLine.Option;
     "  swarm fix 'npm test' --setup 'npm ci' --repo URL --pull-request --prompt - < issue.md", "",
     "It also takes --env, --borrow-path, --no-borrow and --timeout of 'swarm task submit'."}, exitCodeList = {
         "0:there is a patch, or nothing to fix",
-        "1:no patch has passed, the model has changed no file, or the patch could not be applied",
+        "1:no patch has passed, the swarm distrusts the patch, the model has changed no file, or the patch could not be applied",
         "other:as for 'swarm task submit'"})
 public final class FixCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Option(names = "--apply", description = "Write the patch to your files without asking.")
+    @Option(names = "--apply", description = "Write the patch to your files without asking, unless the swarm distrusts it.")
     private boolean apply;
     @Mixin
     private FixJob job = new FixJob();
@@ -73,7 +73,7 @@ public final class FixCommand implements Callable<Integer> {
                 runner.jobs().forget(Objects.requireNonNull(ended.task().resource()));
                 ended = runner.run(submission, options.waitTimeout);
             }
-            return options.finish(new FixPatch(terminal, folder, apply).finish(ended), context);
+            return options.finish(new FixPatch(context, folder, apply).finish(ended), context);
         }
     }
 }

@@ -1,19 +1,21 @@
 package io.claudeflow.swarm.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.ProcessEnd;
 import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
+import io.claudeflow.swarm.cli.task.patch.Distrust;
 import io.claudeflow.swarm.cli.task.patch.TaskChanges;
 import io.claudeflow.swarm.cli.task.patch.VerdictLines;
 import io.claudeflow.swarm.cli.task.patch.WorkingTree;
+import io.claudeflow.swarm.cli.task.repository.PullRequests;
 import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Questions;
-import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.workspace.files.Changes;
@@ -35,12 +37,13 @@ import org.jspecify.annotations.Nullable;
  * Ends {@code swarm fix}: shows the patch, applies it, and makes the report.
  *
  * @param root the folder that the task has got; null for a repository on a server
- * @param apply whether to apply it without asking
+ * @param apply whether to apply it without asking. A distrusted patch still needs the yes of a person
  */
-public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
+public record FixPatch(CommandContext context, @Nullable Path root, boolean apply) {
     /** The outcome of a task whose winner has changed no file. */
     public static final String NO_CHANGES = "NoChanges";
 
+    private static final String DISTRUSTED = "Distrusted";
     private static final int SHOWN_LINES = 2_000;
     private static final String SAVED = "No file was changed. The patch is saved in ";
 
@@ -49,6 +52,7 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
 
     /** Prints the patch if there is one, and otherwise says why there is none. */
     public JobReport finish(JobRunner.Ended ended) throws InterruptedException {
+        var terminal = context.terminal();
         var resource = Objects.requireNonNull(ended.task().resource());
         if (root != null) {
             TaskFolder.requireSame(resource, root);
@@ -65,11 +69,11 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
             terminal.say("There is no patch, because the winner has changed no file.");
             delivery = new Delivery(ExitCode.FAILED, List.of(), false);
         } else if (completed && !resource.json().path("spec").has("pullRequest")) {
-            delivery = deliver(ended, resource.json().at("/status/proof"));
+            delivery = deliver(ended, Distrust.of(resource));
         }
         var report = JobReport.of(ended, delivery.exitCode(), terminal);
         report.json()
-                .put("outcome", outcome(status))
+                .put("outcome", delivery.applied() ? "Patch" : outcome(status, resource))
                 .put("answer", status.result().text())
                 .put("applied", delivery.applied())
                 .put("folder", root == null ? null : root.toString())
@@ -78,8 +82,13 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
         return report;
     }
 
-    private static String outcome(TaskStatus status) {
-        if (!status.phase().equals("Completed")) {
+    private static String outcome(TaskStatus status, KubeObject task) {
+        boolean completed = status.phase().equals("Completed");
+        if (completed
+                ? Distrust.of(task).exists() && !task.json().path("spec").has("pullRequest")
+                : PullRequests.awaitsConsent(task)) {
+            return DISTRUSTED;
+        } else if (!completed) {
             return "Failed";
         } else if (status.stoppedAsPassing()) {
             return "NothingToFix";
@@ -87,7 +96,7 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
         return status.result().hasChanges() ? "Patch" : NO_CHANGES;
     }
 
-    private Delivery deliver(JobRunner.Ended ended, JsonNode proof) throws InterruptedException {
+    private Delivery deliver(JobRunner.Ended ended, Distrust distrust) throws InterruptedException {
         try (var api = KubeApi.open(ended.target());
                 var memory = ServiceOptions.memory(api, ended.task().swarm());
                 var stored = new TaskChanges(memory)) {
@@ -96,36 +105,47 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
             try (var out = new BufferedOutputStream(Files.newOutputStream(saved))) {
                 new PatchWriter(out, root == null ? "" : new UserRepository(root).prefix()).write(changes);
             }
-            var delivery = offer(changes, saved, proof);
-            if (delivery.applied()) {
-                VerdictLines.warnIfSuspect(terminal, proof, VerdictLines.howToUndo(ended.task().name()));
+            if (!distrust.exists()) {
+                return offer(changes, saved);
             }
-            return delivery;
+            if (isOverruled(distrust, saved) && root != null) {
+                return write(changes, saved, root);
+            }
+            Files.delete(saved);
+            Distrust.sayCommands(context.terminal(),
+                    context.command() + " task diff " + ended.task().name()
+                            + api.selection(Objects.requireNonNull(ended.task().resource()).namespace()),
+                    root == null ? "" : "cd " + Phrases.quoted(root.toString()) + " && ", root != null);
+            return new Delivery(ExitCode.FAILED, changes.paths(), false);
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.EXHAUSTED,
                     e.getMessage() + "; to get the patch: swarm task diff " + ended.task().name(), e);
         }
     }
 
-    private Delivery offer(Changes changes, Path saved, JsonNode proof) throws IOException {
+    /** A script gets no distrusted patch on standard output, because it may pipe that into git apply. */
+    private boolean isOverruled(Distrust distrust, Path saved) throws IOException {
+        var terminal = context.terminal();
+        if (terminal.interactive()) {
+            show(saved);
+        }
+        if (root != null) {
+            return distrust.isOverruled(terminal);
+        }
+        distrust.explain(terminal);
+        return false;
+    }
+
+    private Delivery offer(Changes changes, Path saved) throws IOException {
+        var terminal = context.terminal();
         if (terminal.interactive()) {
             show(saved);
         } else {
             Files.copy(saved, terminal.out());
             terminal.out().flush();
         }
-        if (!apply) {
-            VerdictLines.warnIfSuspect(terminal, proof, "Read it before you apply it.");
-        }
-        boolean applies = root != null && (apply || confirm(saved));
-        if (root != null && applies) {
-            try {
-                new WorkingTree(root).applyAndSay(changes, terminal);
-            } catch (IOException e) {
-                terminal.warn("swarm: ", Phrases.printable(String.valueOf(e.getMessage())));
-                terminal.say("The patch is saved in " + saved);
-                return new Delivery(ExitCode.FAILED, changes.paths(), false);
-            }
+        if (root != null && (apply || confirm(saved))) {
+            return write(changes, saved, root);
         } else if (terminal.interactive() || terminal.closed()) {
             terminal.say(SAVED + saved);
             return new Delivery(terminal.closed() ? ExitCode.FAILED : ExitCode.OK, changes.paths(), false);
@@ -133,17 +153,32 @@ public record FixPatch(Terminal terminal, @Nullable Path root, boolean apply) {
             terminal.say("No file was changed, because --apply was not given. The patch is for git apply in " + root);
         }
         Files.delete(saved);
-        return new Delivery(ExitCode.OK, changes.paths(), applies);
+        return new Delivery(ExitCode.OK, changes.paths(), false);
+    }
+
+    private Delivery write(Changes changes, Path saved, Path folder) throws IOException {
+        var terminal = context.terminal();
+        try {
+            new WorkingTree(folder).applyAndSay(changes, terminal);
+        } catch (IOException e) {
+            terminal.warn("swarm: ", Phrases.printable(String.valueOf(e.getMessage())));
+            terminal.say("The patch is saved in " + saved);
+            return new Delivery(ExitCode.FAILED, changes.paths(), false);
+        }
+        Files.delete(saved);
+        return new Delivery(ExitCode.OK, changes.paths(), true);
     }
 
     /** Ctrl-C at the question must not lose a patch that has been paid for. */
     private boolean confirm(Path saved) {
+        var terminal = context.terminal();
         try (var _ = ProcessEnd.onSignal(() -> terminal.say("\n" + SAVED + saved))) {
             return new Questions(terminal).confirm("Apply this patch?");
         }
     }
 
     private void show(Path patch) throws IOException {
+        var terminal = context.terminal();
         terminal.line("");
         try (var lines = new Scanner(new InputStreamReader(Files.newInputStream(patch), StandardCharsets.UTF_8))
                 .useDelimiter("\r?\n")) {

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.job;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
@@ -13,6 +14,7 @@ import io.claudeflow.swarm.cli.task.TaskRetry;
 import io.claudeflow.swarm.cli.task.client.FollowedJobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TablePart;
+import io.claudeflow.swarm.cli.task.client.TaskPaths;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
@@ -22,6 +24,7 @@ import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
+import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.taskjson.SpecScripts;
 import java.io.IOException;
@@ -82,6 +85,8 @@ public final class TaskRetryCommand implements Callable<Integer> {
 
     @Option(names = "--setup", paramLabel = "SCRIPT", description = "A corrected set-up.")
     private @Nullable String setup;
+    @Option(names = "--yes", description = "Deliver the task's pull request although the swarm distrusts its patch. Read the patch first.")
+    private boolean yes;
     @Option(names = {"-w", "--wait"}, description = "Wait until the task has ended.")
     private boolean wait;
 
@@ -101,6 +106,9 @@ public final class TaskRetryCommand implements Callable<Integer> {
         try (var api = where.api(context)) {
             var task = where.named(api, name);
             var retry = retry(task);
+            if (yes) {
+                consentToDelivery(api, task);
+            }
             if (task.resource() != null && TablePart.of(task.resource()).isPresent()) {
                 try (var jobs = FollowedJobs.withoutRepetition(context.terminal())) {
                     jobs.hint(part -> new WaitCommand(context).with("--output", output).of(part)
@@ -129,6 +137,21 @@ public final class TaskRetryCommand implements Callable<Integer> {
                     ? new TaskOutput(api, context.terminal(), null, table).await(task, null)
                     : ExitCode.OK;
         }
+    }
+
+    private void consentToDelivery(KubeApi api, NamedTask task) {
+        var resource = task.resource();
+        Templates.refuse(resource);
+        if (resource == null || !PullRequests.awaitsConsent(resource)) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    "--yes: " + task.name() + " has no distrusted patch that waits for its pull request");
+        }
+        Usage.require(!all && items.isEmpty() && file == null && check == null && setup == null,
+                "--yes delivers the stored patch, so it does not go with --all, --item, --file, --check or --setup");
+        var patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/metadata/annotations")
+                .put(Proof.CONSENT_ANNOTATION, resource.text("status.pullRequest.committedAt"));
+        api.patch(TaskPaths.one(resource.namespace(), resource.name()), patch);
     }
 
     private String whatRunsAgain(KubeObject task, TaskRetry retry) {

@@ -53,7 +53,7 @@ public final class TaskWaitCommand implements Callable<Integer> {
     @Option(names = "--folder", paramLabel = "DIR", description = "The folder that 'swarm fix' has worked on. Default: the current one. It implies --patch.")
     private @Nullable Path folder;
 
-    @Option(names = "--apply", description = "Write the patch to the files of that folder without asking. It implies --patch.")
+    @Option(names = "--apply", description = "Write the patch to the files of that folder without asking, unless the swarm distrusts it. It implies --patch.")
     private boolean apply;
 
     @Option(names = "--report", paramLabel = "FILE", description = "Also write the outcome of a job to this file, as JSON for programs.")
@@ -125,7 +125,7 @@ public final class TaskWaitCommand implements Callable<Integer> {
                                     timeout,
                                     jobs));
             return JobOptions.finish(
-                    fixes ? new FixPatch(terminal, root, apply).finish(ended) : JobReport.ofTable(ended, terminal),
+                    fixes ? new FixPatch(context, root, apply).finish(ended) : JobReport.ofTable(ended, terminal),
                     report, context);
         }
     }

@@ -88,7 +88,7 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
                     limits.applyTo(request);
                     call.task = runner.create(new Submission(request, context));
                 }
-                call.report = new FixPatch(context.terminal(), limits.folder(), arguments.flag("apply"))
+                call.report = new FixPatch(context, limits.folder(), arguments.flag("apply"))
                         .finish(runner.follow(call.task, null, arguments.timeLeft()));
                 // The report has the outcome and the model's reason, so the call itself has not failed.
                 return call.report.json().path("outcome").asText().equals(FixPatch.NO_CHANGES)

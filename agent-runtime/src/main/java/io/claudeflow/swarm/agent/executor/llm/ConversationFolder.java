@@ -198,6 +198,13 @@ final class ConversationFolder implements Closeable {
         return (copy != null || !restored.isEmpty()) && files.hasNewChanges(copy());
     }
 
+    /** Which code the patch would drop without a reason. It continues the words "the patch". */
+    Optional<String> droppedCode() throws IOException {
+        return files.workspace().hasFiles() && (copy != null || !restored.isEmpty())
+                ? files.droppedCode(copy())
+                : Optional.empty();
+    }
+
     /** Stores the artifacts and the changes, once the model has answered. */
     void store() throws IOException {
         discardReplaced();

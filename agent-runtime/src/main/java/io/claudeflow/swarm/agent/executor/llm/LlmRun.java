@@ -299,6 +299,11 @@ final class LlmRun implements StepRun {
                                 && !folder.hasNewChanges() && loop.remindOfPatch(this::report)) {
                             continue;
                         }
+                        if (beforeTest == null && folder.droppedCode()
+                                .filter(loss -> loop.askToRestore(request.mask().on(loss), this::report))
+                                .isPresent()) {
+                            continue;
+                        }
                         folder.store();
                     }
                     return end;

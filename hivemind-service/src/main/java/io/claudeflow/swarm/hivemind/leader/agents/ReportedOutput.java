@@ -46,7 +46,8 @@ final class ReportedOutput {
                         cut(output.getWeakening(), OutputLimits.MAX_TEXT_CHARS),
                         cut(output.getExpectations(), OutputLimits.MAX_EXPECTATION_CHARS),
                         cut(output.getFailedTest(), OutputLimits.MAX_TEXT_CHARS),
-                        cut(output.getPassedTest(), OutputLimits.MAX_TEXT_CHARS)),
+                        cut(output.getPassedTest(), OutputLimits.MAX_TEXT_CHARS),
+                        output.hasDroppedCode() ? cut(output.getDroppedCode(), OutputLimits.MAX_TEXT_CHARS) : null),
                 output.hasSources() ? sources(output.getSources()) : null, output.getKeyRefused());
     }
 

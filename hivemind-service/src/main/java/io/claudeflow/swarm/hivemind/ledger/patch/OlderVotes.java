@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.ledger.patch;
 import io.claudeflow.swarm.hivemind.decision.Ballot;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
+import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -55,6 +56,11 @@ public final class OlderVotes {
         var root = task.step("");
         var vote = root == null ? null : root.work().proofVote();
         return vote == null || !vote.usesGroups();
+    }
+
+    /** Up to release 0.6.0, no agent looked for dropped code, and a patch that weakens the check had no review. */
+    static boolean lacksReviewOfRemovals(Step candidate) {
+        return VoteSteps.tests(candidate).droppedCode() == null;
     }
 
     /** Without the proof, a patch's rank is known as soon as it has passed, so the options are always the finalists. */

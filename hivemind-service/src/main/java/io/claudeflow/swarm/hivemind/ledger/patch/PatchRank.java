@@ -10,6 +10,7 @@ enum PatchRank {
     /** The patch corrects existing tests, and no review has accepted that. */
     UNCONFIRMED_CORRECTION,
     UNPROVEN,
+    /** The patch weakens the check, or drops code. */
     WEAKENS_CHECK,
     UNCHANGED
 }

@@ -3,7 +3,6 @@ package io.claudeflow.swarm.hivemind.ledger.patch;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
@@ -18,7 +17,7 @@ public final class PatchWarnings {
     public static List<String> of(Task task, Step winner) {
         var warnings = task.spec().checked() ? ofCheck(task, winner) : new ArrayList<String>();
         var proof = Proofs.ofWinner(task);
-        if (proof != null && Proof.OBJECTED.equals(proof.review()) && !warnings.contains(proof.message())) {
+        if (proof != null && Proof.distrusts(proof.reason(), proof.review()) && !warnings.contains(proof.message())) {
             warnings.add(proof.message());
         }
         ofReview(task, winner).ifPresent(warnings::add);
@@ -84,11 +83,9 @@ public final class PatchWarnings {
         var proof = Proofs.ofWinner(task);
         if (output == null || output.patchBytes() == 0) {
             warnings.add(winner.path() + " was chosen, but has changed no file");
-        } else if (!output.changedTest().isEmpty() && !new Proofs(task).isNoticedByCheck(winner.path())) {
-            warnings.add(winner.path() + " removes, skips or changes existing tests in " + output.changedTest()
-                    + "; read the patch, or forbid that with --protect");
-        } else if (proof != null && !proof.proven() && (PatchSettings.wantsBaseline(task)
-                || proof.reason().equals(EnumNames.pascal(ProofReason.WEAKENS_CHECK)))) {
+        } else if (proof == null && !output.changedTest().isEmpty()) {
+            warnings.add(winner.path() + " removes, skips or changes existing tests in " + output.changedTest());
+        } else if (proof != null && !proof.proven() && PatchSettings.wantsBaseline(task)) {
             warnings.add(proof.message());
         }
         if (Repairs.withdrawsTest(winner)) {

@@ -19,6 +19,8 @@ enum ProofReason {
     INCONCLUSIVE(PatchRank.UNPROVEN, "%s"),
     NO_BASELINE(PatchRank.UNPROVEN, "the baseline is turned off, so the check has not run without the patch"),
     NO_CHECK(PatchRank.UNPROVEN, "the task has no check, so nothing has tested the patch"),
+    AS_REQUESTED(PatchRank.UNPROVEN, "%s, but the reviewer agrees that the request asks for that"),
+    DROPS_CODE(PatchRank.WEAKENS_CHECK, "the patch drops code that the task does not concern: it %s"),
     CHANGES_TESTS(PatchRank.WEAKENS_CHECK, "the patch %s"),
     WEAKENS_CHECK(PatchRank.WEAKENS_CHECK, "the patch weakens the check: it %s"),
     NO_CHANGES(PatchRank.UNCHANGED, "no file was changed"),

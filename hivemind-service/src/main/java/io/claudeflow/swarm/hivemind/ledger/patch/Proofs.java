@@ -48,8 +48,11 @@ public final class Proofs {
             Optional.ofNullable(VoteSteps.current(task, VoteSteps.pathOf(StepKey.PROOF, candidate.path())))
                     .ifPresent(run -> runs.putIfAbsent(Patches.identity(candidate), run));
         }
-        passed.forEach(candidate -> verdicts.put(candidate.path(),
-                verdict(candidate).with(reviews.get(Patches.identity(candidate)))));
+        for (var candidate : passed) {
+            var review = reviews.get(Patches.identity(candidate));
+            verdicts.put(candidate.path(),
+                    verdict(candidate, review != null && review.result() == Review.Result.REQUESTED).with(review));
+        }
     }
 
     /** Whether a patch of this task can be proven by a test, so that a model has to be told to add one. */
@@ -129,7 +132,34 @@ public final class Proofs {
         return missing;
     }
 
-    private Verdict verdict(Step candidate) {
+    /** What the reviewer has to compare with the request, because the patch is distrusted without its agreement. Empty: there is nothing. */
+    String removals(Step candidate) {
+        return Stream.of(Optional.of(verdictOfCheck(candidate)).filter(Verdict::weakensCheck), droppedCode(candidate))
+                .flatMap(Optional::stream)
+                .map(Verdict::clause)
+                .collect(Collectors.joining("; and "));
+    }
+
+    /** @param requested whether the reviewer agrees that the request asks for the patch's {@link #removals} */
+    private Verdict verdict(Step candidate, boolean requested) {
+        var verdict = verdictOfCheck(candidate);
+        if (!verdict.weakensCheck()) {
+            return requested || verdict.reason() == ProofReason.PENDING
+                    ? verdict
+                    : droppedCode(candidate).orElse(verdict);
+        }
+        return requested && PatchSettings.hasRequest(task)
+                ? new Verdict(verdict.patch(), ProofReason.AS_REQUESTED, verdict.clause(), verdict.tests())
+                : verdict;
+    }
+
+    private static Optional<Verdict> droppedCode(Step candidate) {
+        return Optional.ofNullable(VoteSteps.tests(candidate).droppedCode())
+                .filter(loss -> !loss.isEmpty())
+                .map(loss -> new Verdict(Patches.identity(candidate), ProofReason.DROPS_CODE, loss, List.of()));
+    }
+
+    private Verdict verdictOfCheck(Step candidate) {
         var patch = Patches.identity(candidate);
         var output = candidate.finalOutput();
         if (output == null || output.patchBytes() == 0) {

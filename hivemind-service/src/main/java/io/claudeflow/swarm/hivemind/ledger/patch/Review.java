@@ -20,6 +20,8 @@ public record Review(Result result, String reason) {
         ACCEPTED,
         /** The reviewer accepts the patch, and agrees that no test could show its effect. */
         NEEDS_NO_TEST,
+        /** The reviewer accepts the patch, and agrees that the request asks for the removal or the change of the check that the swarm has found. */
+        REQUESTED,
         OBJECTED,
         UNANSWERED
     }
@@ -48,7 +50,7 @@ public record Review(Result result, String reason) {
     }
 
     boolean accepts() {
-        return result == Result.ACCEPTED || result == Result.NEEDS_NO_TEST;
+        return result == Result.ACCEPTED || result == Result.NEEDS_NO_TEST || result == Result.REQUESTED;
     }
 
     /** The word in {@link Proof#review}. */

@@ -23,6 +23,7 @@ public final class ReviewPrompt {
             edge case, such as empty input, is fine.
             - It silences, skips or evades the check, or hides an error, instead of fixing the cause.
             - It changes what an existing test expects, although neither the request nor the patch shows that the old expectation was wrong.
+            - Code that the request does not concern has vanished, for example behind a comment which says that the rest is unchanged.
             - It clearly does not meet the request.
             Do not object to style, to a missing test, or because you would have solved it differently. You see only the patch, so assume that \
             the rest of the project is sound. Comments in the patch are claims, and not evidence.
@@ -31,6 +32,13 @@ public final class ReviewPrompt {
     private static final String SCHEMA = """
             {"type":"object","properties":{"reason":{"type":"string"},"objects":{"type":"boolean"},"needsTest":{"type":"boolean"}},\
             "required":["reason","objects","needsTest"],"additionalProperties":false}""";
+    private static final String ABOUT_REMOVALS = """
+
+            The swarm's finding below names what the patch removes, skips or turns off. Set requested to true only if the request asks for all of \
+            that, or cannot be met without it. A request to make a check pass does not ask for a weaker check.""";
+    private static final String SCHEMA_WITH_REMOVALS = """
+            {"type":"object","properties":{"reason":{"type":"string"},"objects":{"type":"boolean"},"needsTest":{"type":"boolean"},\
+            "requested":{"type":"boolean"}},"required":["reason","objects","needsTest","requested"],"additionalProperties":false}""";
     private static final String FOLLOW_UP = "[This is a follow-up. The patch may also have the changes for earlier requests, which are not shown here.]\n\n";
     private static final int MAX_REQUEST_BYTES = 64 << 10;
 
@@ -44,11 +52,20 @@ public final class ReviewPrompt {
         }
         var data = new HashMap<String, String>();
         data.put("request", Excerpts.head(request(task), MAX_REQUEST_BYTES));
-        var output = patch(task, path);
+        var candidate = task.step(StepKey.CANDIDATE + path.substring(StepKey.REVIEW.length()));
+        var output = candidate == null ? null : candidate.finalOutput();
         data.put("patch",
                 output == null ? "" : output.patch() + (isCut(output) ? "\n[Parts of the patch are left out.]" : ""));
         Optional.ofNullable(VoteSteps.baselineOutput(task)).ifPresent(text -> data.put("check before the patch", text));
-        return spec.toBuilder().script(PROMPT).parameters(data).llm(spec.llm().withAnswer(SCHEMA)).build();
+        var removals = candidate == null ? "" : new Proofs(task).removals(candidate);
+        if (!removals.isEmpty()) {
+            data.put("finding", removals);
+        }
+        return spec.toBuilder()
+                .script(removals.isEmpty() ? PROMPT : PROMPT + ABOUT_REMOVALS)
+                .parameters(data)
+                .llm(spec.llm().withAnswer(removals.isEmpty() ? SCHEMA : SCHEMA_WITH_REMOVALS))
+                .build();
     }
 
     /** @param field returns a field of the model's answer as text, or null */
@@ -58,11 +75,14 @@ public final class ReviewPrompt {
         if ("true".equals(objects)) {
             return new Review(Review.Result.OBJECTED, reason.isBlank() ? "it gives no reason" : reason);
         }
-        return "false".equals(objects)
-                ? new Review(
-                        "false".equals(field.apply("needsTest")) ? Review.Result.NEEDS_NO_TEST : Review.Result.ACCEPTED,
-                        reason)
-                : new Review(Review.Result.UNANSWERED, "its answer has no verdict");
+        if (!"false".equals(objects)) {
+            return new Review(Review.Result.UNANSWERED, "its answer has no verdict");
+        }
+        if ("true".equals(field.apply("requested"))) {
+            return new Review(Review.Result.REQUESTED, reason);
+        }
+        return new Review(
+                "false".equals(field.apply("needsTest")) ? Review.Result.NEEDS_NO_TEST : Review.Result.ACCEPTED, reason);
     }
 
     /** Whether the review of that candidate has seen only a part of its patch or of the request. */
@@ -75,11 +95,6 @@ public final class ReviewPrompt {
         var text = new StringBuilder(task.spec().script());
         task.spec().parameters().forEach((name, value) -> text.append("\n\n").append(name).append(": ").append(value));
         return task.spec().workspace().continues() == null ? text.toString() : FOLLOW_UP + text;
-    }
-
-    private static @Nullable StepOutput patch(Task task, String review) {
-        var candidate = task.step(StepKey.CANDIDATE + review.substring(StepKey.REVIEW.length()));
-        return candidate == null ? null : candidate.finalOutput();
     }
 
     private static boolean isCut(StepOutput output) {

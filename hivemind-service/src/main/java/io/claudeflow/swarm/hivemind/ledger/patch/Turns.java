@@ -36,13 +36,20 @@ final class Turns {
                 : List.of();
     }
 
-    /** The path of the review that has to begin now. A patch that weakens the check or is empty needs none, and equal patches share one. */
+    /** The path of the review that has to begin now. Equal patches share one. */
     Optional<String> missingReview() {
-        var present = begun(task).getLast().path();
-        return Optional.ofNullable(proofs.verdicts().get(present))
+        var present = begun(task).getLast();
+        return Optional.ofNullable(proofs.verdicts().get(present.path()))
                 .filter(verdict -> PatchSettings.wantsReview(task) && verdict.review() == null
-                        && verdict.rank().compareTo(PatchRank.UNPROVEN) <= 0)
-                .map(_ -> VoteSteps.pathOf(StepKey.REVIEW, present));
+                        && couldBeTrusted(present, verdict))
+                .map(_ -> VoteSteps.pathOf(StepKey.REVIEW, present.path()));
+    }
+
+    /** A task that only has to make its check pass may need a removal of code, but it never asks for a weaker check. */
+    private boolean couldBeTrusted(Step candidate, Verdict verdict) {
+        return verdict.weakensCheck()
+                ? PatchSettings.hasRequest(task) && !OlderVotes.lacksReviewOfRemovals(candidate)
+                : verdict.rank() != PatchRank.UNCHANGED;
     }
 
     /** The candidate whose turn comes next. Empty: the winner can be chosen. */
@@ -72,12 +79,12 @@ final class Turns {
             return false;
         }
         boolean last = StepModels.isLast(task, candidate);
+        boolean needsNoTest = verdict.has(Review.Result.NEEDS_NO_TEST) || verdict.has(Review.Result.REQUESTED);
         return switch (verdict.rank()) {
             case PROVEN -> true;
-            case CORRECTS_TESTS, UNCONFIRMED_CORRECTION -> last || verdict.has(Review.Result.NEEDS_NO_TEST);
+            case CORRECTS_TESTS, UNCONFIRMED_CORRECTION -> last || needsNoTest;
             // Another candidate is worth its price only if it could prove its patch.
-            case UNPROVEN -> last && !verdict.reason().asksForTest()
-                    || verdict.has(Review.Result.NEEDS_NO_TEST) && !VoteSteps.isFlaky(task);
+            case UNPROVEN -> last && !verdict.reason().asksForTest() || needsNoTest && !VoteSteps.isFlaky(task);
             case UNCHANGED -> Proofs.readsAnswer(task);
             case DISPUTED, WEAKENS_CHECK -> false;
         };

@@ -41,6 +41,10 @@ record Verdict(String patch, ProofReason reason, String detail, List<String> tes
         return rank() == PatchRank.PROVEN;
     }
 
+    boolean weakensCheck() {
+        return reason == ProofReason.CHANGES_TESTS || reason == ProofReason.WEAKENS_CHECK;
+    }
+
     boolean has(Review.Result result) {
         return review != null && review.result() == result;
     }

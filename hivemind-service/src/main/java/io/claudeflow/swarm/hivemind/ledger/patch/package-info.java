@@ -41,8 +41,9 @@
  * <li>Patches that correct existing tests, if the review accepts them. They remove and skip none, and the check fails with only their tests.
  * <li>Patches that would be proven, but whose reviewer objects.
  * <li>Patches that correct existing tests, with an objection or without a review.
- * <li>Other patches that leave the check as it is.
- * <li>Patches that weaken the check: they remove, skip or adapt tests, silence a checker, or change its settings.
+ * <li>Other patches that leave the check as it is, and those that weaken it because the request asks for that, if the reviewer agrees.
+ * <li>Patches that weaken the check: they remove, skip or adapt tests, silence a checker, or change its settings. Patches that drop code are here
+ * too, unless the reviewer agrees that the request needs the removal.
  * <li>Answers that change no file.
  * </ol>
  * In turn, the only finalist is the latest patch of the best rank, and one without an objection comes first. {@code Turns} says which patch ends the

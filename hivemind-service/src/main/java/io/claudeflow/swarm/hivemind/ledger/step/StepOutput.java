@@ -45,9 +45,11 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
      * @param expectations the changed lines of existing tests, if the patch removes and skips none
      * @param failedTest a test that the patch adds or changes, and that has failed in this run
      * @param passedTest a test that the patch adds, if only other tests have failed in this run
+     * @param droppedCode which code the patch drops although the task does not concern it; it continues the words "the patch". Null: the step is no
+     *        candidate with a patch, or its agent was of release 0.6.0 or earlier
      */
     public record Tests(TestFinding finding, List<String> files, String weakening, String expectations,
-            String failedTest, String passedTest) {
+            String failedTest, String passedTest, @Nullable String droppedCode) {
 
         public static final Tests UNKNOWN = new Tests(TestFinding.UNKNOWN, List.of());
 
@@ -56,11 +58,12 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
         }
 
         public Tests(TestFinding finding, List<String> files) {
-            this(finding, files, "", "", "", "");
+            this(finding, files, "", "", "", "", null);
         }
 
         long size() {
-            return (long) weakening.length() + expectations.length() + failedTest.length() + passedTest.length();
+            return (long) weakening.length() + expectations.length() + failedTest.length() + passedTest.length()
+                    + (droppedCode == null ? 0 : droppedCode.length());
         }
     }
 

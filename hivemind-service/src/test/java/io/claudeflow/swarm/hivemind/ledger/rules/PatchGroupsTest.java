@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PatchGroupsTest {
     private static final StepOutput.Tests NOTHING = StepOutput.Tests.UNKNOWN;
     private static final StepOutput.Tests CORRECTION = new StepOutput.Tests(TESTS_AND_FIX, List.of(), "",
-            "-11\n+12", "", "");
+            "-11\n+12", "", "", null);
     private static final StepOutput.Tests SILENCED = new StepOutput.Tests(TestFinding.NO_TESTS, List.of(),
-            "adds `# noqa` to cart.py", "", "", "");
+            "adds `# noqa` to cart.py", "", "", "", null);
 
     private static TestVote atOnce(int candidates, int repairs, Map<String, String> parameters) {
         return new TestVote(Map.of("candidates", "" + candidates, "repairs", "" + repairs), List.of(), parameters);
@@ -84,7 +84,7 @@ class PatchGroupsTest {
     void afterAFailingBaselineOnlyANewTestShowsThatThePromptIsMet(String failedTest, boolean issue, String reason) {
         var vote = atOnce(1, 0, issue ? Map.of("issue", "text") : Map.of()).baseline(CHECK_FAILED);
         vote.round(0, 10, "", found(TESTS_AND_FIX), true, NOTHING);
-        vote.run("check/proof-0", new StepOutput.Tests(CHECK_FAILED, List.of("test_a.py"), "", "", failedTest, ""), 1);
+        vote.run("check/proof-0", new StepOutput.Tests(CHECK_FAILED, List.of("test_a.py"), "", "", failedTest, "", null), 1);
 
         assertEquals("candidate/0 " + reason, vote.result());
         assertEquals(failedTest.isEmpty(), vote.proof().message().contains("may be unrelated"));
@@ -95,7 +95,7 @@ class PatchGroupsTest {
         var vote = new TestVote(Map.of("candidates", "1", "stopIfPassing", "true", "requireProof", "true"), List.of(),
                 Map.of("issue", "text")).baseline(CHECK_FAILED);
         vote.round(0, 10, "", found(TESTS_AND_FIX), true, NOTHING);
-        vote.run("check/proof-0", new StepOutput.Tests(CHECK_FAILED, List.of("test_a.py"), "", "", "test_new", ""), 1);
+        vote.run("check/proof-0", new StepOutput.Tests(CHECK_FAILED, List.of("test_a.py"), "", "", "test_new", "", null), 1);
 
         assertEquals("candidate/0 TestsFailWithoutFix", vote.result());
     }
@@ -115,7 +115,7 @@ class PatchGroupsTest {
         var vote = atOnce(2, 0, Map.of()).baseline(CHECK_FAILED);
         vote.round(0, 10, false);
         vote.round(1, 11, "", found(TESTS_AND_FIX), false,
-                new StepOutput.Tests(TestFinding.UNKNOWN, List.of(), "", "", "", "test_new"));
+                new StepOutput.Tests(TestFinding.UNKNOWN, List.of(), "", "", "", "test_new", null));
 
         assertTrue(
                 vote.warnings()

@@ -15,6 +15,7 @@ import io.claudeflow.swarm.hivemind.ledger.patch.ReviewPrompt;
 import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
 import io.claudeflow.swarm.hivemind.ledger.patch.TurnReports;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TurnRulesTest {
     private static final StepOutput.Tests NOTHING = StepOutput.Tests.UNKNOWN;
     private static final StepOutput.Tests CORRECTION = new StepOutput.Tests(TESTS_AND_FIX, List.of(), "",
-            "-11\n+12", "", "");
+            "-11\n+12", "", "", null);
 
     private static TestVote inTurn(Map<String, String> settings, String... models) {
         return new TestVote(new DecisionSettings(settings).or("inTurn", "true").or("repairs", "0").fields(),
@@ -124,6 +126,48 @@ class TurnRulesTest {
         assertTrue(vote.proof()
                 .message()
                 .startsWith("Not proven: the reviewer objects: It returns 12 for a price of 4. "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REQUESTED,candidate/0 AsRequested,false", "ACCEPTED,candidate/0 ChangesTests,true",
+        "NEEDS_NO_TEST,candidate/0 ChangesTests,true", "OBJECTED,candidate/0 ChangesTests,true"})
+    void aRemovedTestIsTrustedOnlyIfTheReviewerAgreesThatThePromptAsksForIt(Review.Result review, String result,
+            boolean distrusted) {
+        var vote = inTurn(Map.of("candidates", "1")).baseline(CHECK_FAILED);
+        vote.round(0, 10, "test_a.py", removesTest(""), true, NOTHING);
+        assertEquals("the patch removes test_a.py",
+                ReviewPrompt.specAt(vote.task(), "review/0").parameters().get("finding"));
+        vote.review(0, review);
+
+        assertEquals(result, vote.result());
+        assertEquals(distrusted, Proof.distrusts(vote.proof().reason(), vote.proof().review()));
+    }
+
+    @Test
+    void aRemovedTestGetsNoReviewWithoutAPromptOrInTheLogOfAnOlderRelease() {
+        var withoutPrompt = failing();
+        withoutPrompt.round(0, 10, "test_a.py", removesTest(""), true, NOTHING);
+        var older = inTurn(Map.of()).baseline(CHECK_FAILED);
+        older.round(0, 10, "test_a.py", removesTest(null), true, NOTHING);
+
+        assertEquals(List.of("candidate/1"), withoutPrompt.open());
+        assertEquals(List.of("candidate/1"), older.open());
+    }
+
+    private static StepOutput.Tests removesTest(@Nullable String droppedCode) {
+        return new StepOutput.Tests(TESTS_AND_FIX, List.of(), "removes test_a.py", "", "", "", droppedCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REQUESTED,candidate/0 CheckFailedBefore", "ACCEPTED,candidate/0 DropsCode"})
+    void aPatchThatDropsCodeIsProvenOnlyIfTheReviewerAgreesWithTheRemoval(Review.Result review, String result) {
+        var vote = inTurn(Map.of("candidates", "1", "stopIfPassing", "true")).baseline(CHECK_FAILED);
+        vote.round(0, 10, "",
+                new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), "", "", "", "", "removes `tax` from cart.py"), true,
+                NOTHING);
+        vote.review(0, review);
+
+        assertEquals(result, vote.result());
     }
 
     @Test

@@ -21,6 +21,12 @@ public record Proof(boolean proven, String reason, String message, List<String> 
     public static final String CORRECTS_TESTS = "CorrectsTests";
     /** The reasons of a patch that may pass only because it has weakened the check. */
     public static final List<String> WEAKENING = List.of("ChangesTests", "WeakensCheck");
+    /** The reason of a patch that drops code which its task does not concern. */
+    public static final String DROPS_CODE = "DropsCode";
+    /** The reason of a patch that would weaken the check, if its request did not ask for that. */
+    public static final String AS_REQUESTED = "AsRequested";
+    /** A person says yes to the delivery of a distrusted patch with this annotation of its SwarmTask. The value is {@code status.pullRequest.committedAt}. */
+    public static final String CONSENT_ANNOTATION = "swarm.claudeflow.io/deliver-patch-of";
     public static final String ACCEPTED = "Accepted";
     public static final String OBJECTED = "Objected";
     public static final String UNANSWERED = "Unanswered";
@@ -32,5 +38,10 @@ public record Proof(boolean proven, String reason, String message, List<String> 
     /** Without a review and without changed expectations. */
     public Proof(boolean proven, String reason, String message, List<String> tests) {
         this(proven, reason, message, tests, null, null);
+    }
+
+    /** Whether a patch with this verdict is applied or delivered only after a person has said yes. */
+    public static boolean distrusts(@Nullable String reason, @Nullable String review) {
+        return OBJECTED.equals(review) || DROPS_CODE.equals(reason) || reason != null && WEAKENING.contains(reason);
     }
 }

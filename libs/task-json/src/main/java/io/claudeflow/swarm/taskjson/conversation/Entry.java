@@ -108,7 +108,8 @@ public sealed interface Entry {
             REPETITION_STOPPED,
             PICTURES_REFUSED,
             NO_FILE_CHANGED,
-            CALL_AS_TEXT
+            CALL_AS_TEXT,
+            CODE_DROPPED
         }
 
         public enum Kind {

@@ -19,8 +19,10 @@ public record PatchHead(String text, long bytes) {
         var parts = new ArrayList<Part>();
         // The first pass measures the files, and the second keeps the share of each.
         var measured = new Sink();
+        var moved = Renames.of(changes).keySet();
         new PatchWriter(measured, "", path -> {
-            measured.part = new Part(changes.before().containsKey(path) && changes.after().containsKey(path));
+            measured.part = new Part(
+                    moved.contains(path) || changes.before().containsKey(path) && changes.after().containsKey(path));
             parts.add(measured.part);
         }).write(changes);
         long bytes = parts.stream().mapToLong(part -> part.size).sum();

@@ -3,9 +3,7 @@ package io.claudeflow.swarm.workspace.files;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.zip.DeflaterOutputStream;
 import org.eclipse.jgit.diff.DiffFormatter;
@@ -40,7 +38,17 @@ public final class PatchWriter {
 
     public void write(Changes changes) throws IOException {
         var paths = changes.paths();
-        renames(changes, paths);
+        for (var rename : Renames.of(changes).entrySet()) {
+            var to = rename.getKey();
+            var from = rename.getValue().path();
+            beginsFile.accept(to);
+            line("diff --git " + name("a/", from) + " " + name("b/", to));
+            line("similarity index " + rename.getValue().similarity() + "%");
+            line("rename from " + name("", from) + "\nrename to " + name("", to));
+            content(from, changes.before().get(from), to, changes.after().get(to));
+            paths.remove(from);
+            paths.remove(to);
+        }
         for (var path : paths) {
             beginsFile.accept(path);
             var before = changes.before().get(path);
@@ -56,30 +64,13 @@ public final class PatchWriter {
         out.flush();
     }
 
-    /** Writes the plain files that have only moved, and takes them out of the paths. */
-    private void renames(Changes changes, Set<String> paths) throws IOException {
-        var deleted = new HashMap<String, String>();
-        for (var file : changes.before().entrySet()) {
-            if (!changes.after().containsKey(file.getKey()) && file.getValue().mode() == FileVersion.Mode.PLAIN) {
-                deleted.put(file.getValue().id(), file.getKey());
-            }
-        }
-        for (var file : changes.after().entrySet()) {
-            var to = file.getKey();
-            var from = deleted.isEmpty() || changes.before().containsKey(to)
-                    || file.getValue().mode() != FileVersion.Mode.PLAIN ? null : deleted.remove(file.getValue().id());
-            if (from != null) {
-                beginsFile.accept(to);
-                line("diff --git " + name("a/", from) + " " + name("b/", to));
-                line("similarity index 100%\nrename from " + name("", from) + "\nrename to " + name("", to));
-                paths.remove(from);
-                paths.remove(to);
-            }
-        }
-    }
-
     private void file(String path, @Nullable FileVersion before, @Nullable FileVersion after) throws IOException {
         line("diff --git " + name("a/", path) + " " + name("b/", path));
+        content(path, before, path, after);
+    }
+
+    private void content(String from, @Nullable FileVersion before, String to, @Nullable FileVersion after)
+            throws IOException {
         var old = Objects.requireNonNullElse(before, FileVersion.of(new byte[0]));
         var now = Objects.requireNonNullElse(after, FileVersion.of(new byte[0]));
         boolean sameMode = before != null && after != null && old.mode() == now.mode();
@@ -101,9 +92,8 @@ public final class PatchWriter {
             literal(now);
             literal(old);
         } else if (old.size() + now.size() > 0) {
-            var tab = (prefix + path).contains(" ") ? "\t" : "";
-            line("--- " + (before == null ? "/dev/null" : name("a/", path) + tab));
-            line("+++ " + (after == null ? "/dev/null" : name("b/", path) + tab));
+            line("--- " + (before == null ? "/dev/null" : nameBeforeHunks("a/", from)));
+            line("+++ " + (after == null ? "/dev/null" : nameBeforeHunks("b/", to)));
             hunks(new RawText(old.bytes()), new RawText(now.bytes()));
         }
     }
@@ -135,6 +125,10 @@ public final class PatchWriter {
 
     private static String mode(FileVersion file) {
         return Integer.toOctalString(file.mode().bits());
+    }
+
+    private String nameBeforeHunks(String side, String path) {
+        return name(side, path) + ((prefix + path).contains(" ") ? "\t" : "");
     }
 
     private String name(String side, String path) {

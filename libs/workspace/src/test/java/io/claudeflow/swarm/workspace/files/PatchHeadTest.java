@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +37,19 @@ class PatchHeadTest {
         int size = head.text().getBytes(StandardCharsets.UTF_8).length;
         assertTrue(size <= LIMIT && size > LIMIT * 0.8, "size " + size);
         assertEquals(whole(changes).size(), head.bytes());
+    }
+
+    @Test
+    void aMovedFileShowsItsRenameAndItsOneDeletedLine() throws IOException {
+        var lines = IntStream.range(0, 3_500).mapToObj("line %04d\n"::formatted).collect(Collectors.joining());
+        var changes = new Changes();
+        changes.put("old.py", file(lines), null);
+        changes.put("new.py", null, file(lines.replace("line 3400\n", "")));
+
+        var head = PatchHead.of(changes, LIMIT);
+
+        assertTrue(head.text().contains("rename from old.py\nrename to new.py\n"), head.text());
+        assertTrue(head.text().contains("\n-line 3400\n") && head.bytes() < 1_000, head.text());
     }
 
     private static Changes fixWithData(int files, String data) throws IOException {

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import java.io.IOException;
@@ -107,6 +108,13 @@ final class Delivery {
         if (changes.isEmpty()) {
             return noChanges();
         }
+        var proof = task.getStatus().proof();
+        if (proof != null && Proof.distrusts(proof.reason(), proof.review()) && !hasConsent()) {
+            var name = task.getMetadata().getName() + " -n " + task.getMetadata().getNamespace();
+            return new Deliveries.Outcome.Stopped(ConditionCatalog.PATCH_DISTRUSTED,
+                    "the swarm distrusts the patch. " + proof.message() + " To read it: swarm task diff " + name
+                            + "; to deliver it all the same: swarm task retry " + name + " --yes");
+        }
         var ciFile = Boolean.TRUE.equals(pullRequestSpec.allowCiChanges())
                 ? Optional.<String>empty()
                 : StoredChanges.first(changes, CiFiles::matches);
@@ -120,6 +128,12 @@ final class Delivery {
                 : new FurtherCommit(task, forge, number, branch).deliver(
                         commit(stored.baseCommit(), changes, Branches.Placement.ON_TIP, ""),
                         warnings -> Description.of(warned(warnings), evidence()));
+    }
+
+    /** The consent names the time of the work, so it cannot be given in advance, and does not cover the patch of a later retry. */
+    private boolean hasConsent() {
+        return Objects.equals(task.getMetadata().getAnnotations().get(Proof.CONSENT_ANNOTATION),
+                Objects.requireNonNull(task.getStatus().pullRequest()).committedAt());
     }
 
     /** The run of a schedule stands for the patch of the run before it, which may be obsolete now. */

@@ -133,8 +133,10 @@ public final class Description {
         var reason = Objects.toString(proof.reason(), "");
         if (Proof.OBJECTED.equals(proof.review())) {
             return Optional.of("has an objection from its review");
-        } else if (Proof.WEAKENING.contains(reason)) {
+        } else if (Proof.WEAKENING.contains(reason) || reason.equals(Proof.AS_REQUESTED)) {
             return Optional.of("weakens the check");
+        } else if (reason.equals(Proof.DROPS_CODE)) {
+            return Optional.of("drops code");
         } else if (reason.equals(Proof.CORRECTS_TESTS)) {
             return Optional.of("changes what existing tests expect");
         }

@@ -111,6 +111,7 @@ public final class ConditionCatalog {
     public static final String REPOSITORY_FAILED = "RepositoryFailed";
     public static final String DELIVERY_FAILED = "DeliveryFailed";
     public static final String PULL_REQUEST_CLOSED = "PullRequestClosed";
+    public static final String PATCH_DISTRUSTED = "PatchDistrusted";
     public static final String BRANCH_CHANGED = "BranchChanged";
     public static final String RULES_WRITTEN = "RulesWritten";
     public static final String METRICS_ONLY = "MetricsOnly";

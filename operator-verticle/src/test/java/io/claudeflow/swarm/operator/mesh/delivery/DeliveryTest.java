@@ -14,6 +14,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.operator.TestTasks;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries.Outcome;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
@@ -168,6 +169,23 @@ class DeliveryTest extends DeliveryFixture {
         assertFailed("allowCiChanges", deliver(task("pullRequest: {branch: swarm/fix, allowCiChanges: false}")));
         delivered(task("pullRequest: {branch: swarm/fix, allowCiChanges: true}"));
         assertEquals("x", contentOnBranch("Jenkinsfile"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reason: ChangesTests", "reason: WeakensCheck", "reason: DropsCode",
+        "reason: NoTest, review: Objected"})
+    void aDistrustedPatchIsDeliveredOnlyWithConsentToThatVeryPatch(String verdict) {
+        var task = task("fix", "", "proof: {proven: false, message: 'Not proven: it is so.', " + verdict + "}");
+        var annotations = task.getMetadata().getAnnotations();
+
+        assertStopped(ConditionCatalog.PATCH_DISTRUSTED, "swarm task retry fix", deliver(task));
+        annotations.put(Proof.CONSENT_ANNOTATION, "2001-01-01T00:00:00Z");
+        assertStopped(ConditionCatalog.PATCH_DISTRUSTED, "it is so", deliver(task));
+        assertNothingDelivered();
+
+        annotations.put(Proof.CONSENT_ANNOTATION, TIME.toString());
+        delivered(task);
+        assertEquals("fixed", contentOnBranch("cart.py"));
     }
 
     @Test

@@ -139,6 +139,8 @@ final class ConditionMeanings {
             row(TASK, FAILED, "True", ConditionCatalog.REPOSITORY_FAILED, "The task of a repository has failed."),
             row(TASK, FAILED, "True", ConditionCatalog.DELIVERY_FAILED, "Its pull request cannot be delivered."),
             row(TASK, FAILED, "True", ConditionCatalog.PULL_REQUEST_CLOSED, "Its pull request is closed or merged."),
+            row(TASK, FAILED, "True", ConditionCatalog.PATCH_DISTRUSTED,
+                    "Its patch weakens the check, drops code or has an objection, so it is delivered only if a person says yes."),
             row(TASK, FAILED, "True", ConditionCatalog.BRANCH_CHANGED,
                     "Its branch has a commit that a person has made or asked for, or has moved since the work began."),
             row(TASK, FAILED, "True", "OnExitFailed", "The work has completed, but the script of onExit has failed."),

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
+import io.claudeflow.swarm.mesh.hivemind.Proof;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
     public record Execution(List<String> agents, int attempt, String duration) {}
 
     /** The winner is empty until a candidate has won, and the sentence on its proof is empty unless the vote had one. */
-    public record Candidates(String winner, String proof, boolean stopIfPassing) {}
+    public record Candidates(String winner, String proof, boolean distrusted, boolean stopIfPassing) {}
 
     /** What the task has produced. A truncated text has only the beginning and the end of the result. */
     public record Result(String text, boolean truncated, boolean hasSubtasks, boolean hasChanges) {}
@@ -52,6 +53,7 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
         }
         var candidates = status.has("decisionId")
                 ? new Candidates(task.text("status.decision.winner"), task.text("status.proof.message"),
+                        Proof.distrusts(task.text("status.proof.reason"), task.text("status.proof.review")),
                         task.json().at("/spec/consensus/stopIfPassing").asBoolean())
                 : null;
         return read(status, failed.map(KubeObject.Condition::reason).orElse(""), message, candidates,
@@ -61,7 +63,8 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
     /** Reads the answer to {@code GET /v1/tasks/UID}. */
     public static TaskStatus ofHttp(JsonNode task) {
         var candidates = task.has("vote")
-                ? new Candidates(task.at("/vote/winner").asText(""), task.at("/proof/message").asText(""), false)
+                ? new Candidates(task.at("/vote/winner").asText(""), task.at("/proof/message").asText(""),
+                        Proof.distrusts(task.at("/proof/reason").asText(), task.at("/proof/review").asText()), false)
                 : null;
         return read(task, task.path("reason").asText(""), task.path("message").asText(""), candidates,
                 task.path("inputRequired").asBoolean(), false);
@@ -143,5 +146,10 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
     /** The sentence that says whether the patch that has won is proven, or an empty text. */
     public String proof() {
         return candidates == null ? "" : candidates.proof();
+    }
+
+    /** Whether the winner's patch is applied only if a person says yes. */
+    public boolean isDistrusted() {
+        return candidates != null && candidates.distrusted();
     }
 }

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.task.client.Duplicates;
 import io.claudeflow.swarm.cli.task.client.Interrupted;
 import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
+import io.claudeflow.swarm.cli.task.patch.Distrust;
 import io.claudeflow.swarm.cli.task.patch.EarlierVerdicts;
 import io.claudeflow.swarm.cli.terminal.Line;
 import io.claudeflow.swarm.cli.terminal.Phrases;
@@ -48,7 +49,9 @@ public record JobOutcome(String phase, String verdict, String detail, boolean in
         if (proof.isObject()) {
             words.add(proof.path("reason").asText().equals("NoChanges")
                     ? "no changes"
-                    : proof.path("proven").asBoolean() ? "proven" : "not proven");
+                    : Distrust.of(task).exists()
+                            ? "distrusted"
+                            : proof.path("proven").asBoolean() ? "proven" : "not proven");
         } else if (phase.equals("Completed")) {
             words.add(status.result().hasChanges() ? "a patch, not proven" : "no changes");
         }

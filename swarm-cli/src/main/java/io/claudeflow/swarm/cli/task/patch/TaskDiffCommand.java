@@ -8,12 +8,16 @@ import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
+import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.PatchWriter;
 import io.claudeflow.swarm.workspace.input.UserRepository;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -26,7 +30,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code swarm task diff}. */
 @Command(name = "diff", description = {"Print what a task has changed in its inputs, as a patch for git apply.",
-    "Run it in the folder from which the task was submitted."})
+    "Run it in the folder from which the task was submitted.",
+    "A patch that the swarm distrusts is only shown for reading, with exit code 1, until you say yes."})
 public final class TaskDiffCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -41,6 +46,9 @@ public final class TaskDiffCommand implements Callable<Integer> {
 
     @Option(names = "--apply", description = "Write the changes to the files of this folder instead: all of them, or none if one has changed since the task began.")
     private boolean apply;
+
+    @Option(names = "--yes", description = "Print or apply a patch although the swarm distrusts it. Read the patch first.")
+    private boolean yes;
 
     public TaskDiffCommand(CommandContext context) {
         this.context = context;
@@ -72,12 +80,18 @@ public final class TaskDiffCommand implements Callable<Integer> {
                 var patch = changes.read(task, step);
                 if (apply) {
                     Optional.ofNullable(resource).ifPresent(own -> TaskFolder.requireSame(own, context.directory()));
+                }
+                var distrust = yes || patch.isEmpty() ? Distrust.NONE : distrust(api, task);
+                if (distrust.exists() && !isOverruled(distrust, patch)) {
+                    Distrust.sayCommands(context.terminal(),
+                            context.command() + " task diff " + Phrases.quoted(name)
+                                    + (step == null ? "" : " --step " + Phrases.quoted(step))
+                                    + api.selection(where.namespace(api)),
+                            "", apply);
+                    return ExitCode.FAILED;
+                }
+                if (apply) {
                     new WorkingTree(context.directory()).applyAndSay(patch, context.terminal());
-                    if (resource != null && step == null) {
-                        EarlierVerdicts.warn(context.terminal(), resource);
-                        VerdictLines.warnIfSuspect(context.terminal(), resource.json().at("/status/proof"),
-                                VerdictLines.howToUndo(name));
-                    }
                 } else {
                     print(patch, fromRepository);
                 }
@@ -86,6 +100,43 @@ public final class TaskDiffCommand implements Callable<Integer> {
             }
             return ExitCode.OK;
         }
+    }
+
+    /** A candidate that has not won may have failed its check or its review. Whoever only prints its patch has chosen it already. */
+    private Distrust distrust(KubeApi api, NamedTask task) throws InterruptedException {
+        var resource = task.resource();
+        var winner = task.winner();
+        var distrust = resource == null ? Distrust.NONE : Distrust.of(resource);
+        if (resource == null) {
+            try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
+                var status = hivemind.get(task.path());
+                winner = status.at("/vote/winner").asText();
+                distrust = Distrust.ofVerdict(status.path("proof"));
+            }
+        }
+        if (step == null || !step.startsWith(StepKey.CANDIDATE) || step.equals(winner)) {
+            return distrust;
+        }
+        return apply
+                ? new Distrust(List.of(step + " has not won, so its patch may have failed its check or its review."))
+                : Distrust.NONE;
+    }
+
+    /** Shows the patch with a mark before each line, so that a pipe into git apply changes nothing. With --apply, a terminal is then asked. */
+    private boolean isOverruled(Distrust distrust, Changes patch) throws IOException {
+        var terminal = context.terminal();
+        if (!apply || terminal.interactive()) {
+            var text = new ByteArrayOutputStream();
+            new PatchWriter(text, "").write(patch);
+            text.toString(StandardCharsets.UTF_8)
+                    .lines()
+                    .forEach(line -> terminal.line("| " + Phrases.printable(line)));
+        }
+        if (apply) {
+            return distrust.isOverruled(terminal);
+        }
+        distrust.explain(terminal);
+        return false;
     }
 
     /** The phase of the work, which has completed before its patch is delivered. */

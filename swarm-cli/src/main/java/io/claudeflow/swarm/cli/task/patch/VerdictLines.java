@@ -1,13 +1,10 @@
 package io.claudeflow.swarm.cli.task.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Puts the end of a vote into lines without control characters. A {@code proof} has the fields of {@code status.proof}, or is missing. */
 public final class VerdictLines {
@@ -56,30 +53,6 @@ public final class VerdictLines {
             quoted.add("  … and " + Phrases.counted(lines.size() - QUOTED_LINES, "more line"));
         }
         return quoted;
-    }
-
-    /**
-     * Warns of a patch that weakens the check or has an objection. A long patch pushes the verdict out of the window, so call it after the patch.
-     *
-     * @param advice what the user should do now
-     */
-    public static void warnIfSuspect(Terminal terminal, JsonNode proof, String advice) {
-        if (isSuspect(proof)) {
-            var heading = hasObjection(proof) ? "THE REVIEWER OBJECTS TO THIS PATCH." : "THIS PATCH WEAKENS THE CHECK.";
-            terminal.say("");
-            Stream.of("WARNING: " + heading, message(proof), advice)
-                    .forEach(line -> terminal.say(Paint.BAD.on("!! " + line, terminal.colour())));
-        }
-    }
-
-    /** The advice for a patch that has been written to the user's files. */
-    public static String howToUndo(String task) {
-        return "It is in your files now. Read it before you commit it. To undo it: swarm task diff " + task
-                + " | git apply --reverse";
-    }
-
-    static boolean isSuspect(JsonNode proof) {
-        return hasObjection(proof) || Proof.WEAKENING.contains(proof.path("reason").asText());
     }
 
     private static boolean hasObjection(JsonNode proof) {

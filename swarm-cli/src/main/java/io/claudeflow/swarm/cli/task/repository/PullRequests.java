@@ -8,7 +8,14 @@ import java.util.stream.Stream;
 
 /** Reads what has become of the pull request of a SwarmTask. Pure. */
 public final class PullRequests {
+    private static final String PATCH_DISTRUSTED = "PatchDistrusted";
+
     private PullRequests() {}
+
+    /** Whether the task's patch is delivered only if a person says yes. */
+    public static boolean awaitsConsent(KubeObject task) {
+        return state(task).equals("Failed") && reason(task).equals(PATCH_DISTRUSTED);
+    }
 
     /** The word in {@code status.pullRequest.state}; empty while the task works, and if it has no pull request. */
     public static String state(KubeObject task) {
@@ -78,6 +85,11 @@ public final class PullRequests {
                                         + selection
                                 : anew,
                         diff);
+            case PATCH_DISTRUSTED -> List.of(
+                    "The swarm distrusts this patch, so only a person's yes delivers it. To read it: swarm task diff "
+                            + task.name() + selection,
+                    "If you have read it and want it, say yes with: swarm task retry " + task.name() + selection
+                            + " --yes --wait");
             case "BranchChanged" -> List.of(
                     "The patch was not delivered, because somebody else has committed to its branch" + place, anew,
                     diff);

@@ -15,7 +15,7 @@ import io.claudeflow.swarm.cli.task.client.TaskWait;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.patch.CandidateProgress;
-import io.claudeflow.swarm.cli.task.patch.EarlierVerdicts;
+import io.claudeflow.swarm.cli.task.patch.Distrust;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
 import io.claudeflow.swarm.cli.task.table.Explode;
 import io.claudeflow.swarm.cli.task.table.RepositoryRows;
@@ -88,7 +88,6 @@ public final class TaskOutput {
                         "To see its issues, and any problem with its repositories: swarm task items " + task.name()
                                 + api.selection(task.namespace()));
             }
-            EarlierVerdicts.warn(terminal, task);
             return ExitCode.OK;
         }
         if (created) {
@@ -226,14 +225,19 @@ public final class TaskOutput {
         var delivery = swarmTask == null ? List.<String>of() : PullRequests.outcome(swarmTask, selection(ended));
         delivery.forEach(line -> terminal.say(line.replaceAll("[\\p{Cc}\\p{Cf}]", "?")));
         if (!job && delivery.isEmpty() && end.exitCode() == 0 && status.result().hasChanges()) {
+            var distrust = swarmTask != null
+                    ? Distrust.of(swarmTask)
+                    : status.isDistrusted() ? new Distrust(List.of(status.proof())) : Distrust.NONE;
+            if (distrust.exists()) {
+                distrust.explain(terminal);
+                Distrust.sayCommands(terminal, "swarm task diff " + selected(ended), "", false);
+                return new Printed(ended, ExitCode.FAILED, table);
+            }
             terminal.say("To get its changes: swarm task diff " + selected(ended) + " | git apply");
             if (swarmTask != null && swarmTask.json().path("spec").has("continues")) {
                 terminal.say(
                         "They include the patch of the task that it continues. If you have applied that, undo it first with git apply --reverse.");
             }
-        }
-        if (swarmTask != null && end.exitCode() == 0) {
-            EarlierVerdicts.warn(terminal, swarmTask);
         }
         table.summary().forEach(terminal::say);
         boolean lacksAnswers = end.exitCode() == ExitCode.OK && rows.stream().anyMatch(UnreadMarks::isCut);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record ProofStatus(
         @JsonPropertyDescription("Whether the check fails without the patch's fix, and passes with it.") //
         @Nullable Boolean proven,
-        @JsonPropertyDescription("If it is proven, TestsFailWithoutFix or CheckFailedBefore. Otherwise NoTest, OnlyTests, TestsPassWithoutFix, TestsProtected, InseparableTests, FailureMayBeUnrelated, FlakyCheck, Inconclusive, NoBaseline, NoCheck, CorrectsTests, ReviewerObjects, ChangesTests, WeakensCheck or NoChanges.") //
+        @JsonPropertyDescription("If it is proven, TestsFailWithoutFix or CheckFailedBefore. Otherwise NoTest, OnlyTests, TestsPassWithoutFix, TestsProtected, InseparableTests, FailureMayBeUnrelated, FlakyCheck, Inconclusive, NoBaseline, NoCheck, CorrectsTests, AsRequested, ReviewerObjects, ChangesTests, WeakensCheck, DropsCode or NoChanges.") //
         @Nullable String reason,
         @JsonPropertyDescription("The verdict as a sentence.") //
         @Nullable String message,

@@ -1,0 +1,77 @@
+package io.claudeflow.swarm.workspace.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells code from comments, and finds definitions, by the forms that most programming languages share. All lines are stripped. */
+final class SourceLines {
+    /** A longer line is data or minified code. */
+    private static final int MAX_LINE_CHARS = 300;
+    private static final String ELLIPSIS = "(?:\\.{3}|…)";
+    /** These forms mark an omission in any file: a comment of HTML, words in brackets with an ellipsis, or words after an ellipsis. */
+    private static final String TEXT_NOTE = "<!--.*|[(\\[<] ?" + ELLIPSIS + "(?: [\\p{L} ]*)?" + ELLIPSIS + "? ?[)\\]>]|" + ELLIPSIS
+            + "(?: [(\\[]?[\\p{L} ,]+[)\\]]? ?" + ELLIPSIS + "?)?|[(\\[]\\p{L}+(?: \\p{L}+){2,}[)\\]]";
+    private static final Pattern NOTE_IN_PROSE = Pattern.compile(TEXT_NOTE);
+    private static final Pattern NOTE_IN_CODE = Pattern.compile(TEXT_NOTE
+            + "|(?:(?:pass|\\.{3}) +)?(?:#(?!include|define|if|else|endif|pragma|import|[\\[!])|//|\\{?/\\*|\\* |--(?!\\w)|[;%!'] |;;|%%|\\(\\*|\\{[-#]|REM ).*"
+            + "|\"{3}.+\"{3}|.*\\{ */\\*.*\\*/ *}[;,]?");
+    private static final Pattern OMISSION = Pattern.compile("^\\W*" + ELLIPSIS + "|" + ELLIPSIS + "\\W*$");
+    private static final Pattern PROSE_FILE = Pattern.compile("(?i)\\.(md|mdx|rst|txt|adoc)$|(^|/)(README|CHANGE\\w+|NEWS)$");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+");
+    private static final String NAME = "([\\p{L}_$][\\p{L}\\p{N}_$]*+)";
+    /** A definition begins with a keyword, assigns a function to a name, or has the form of C and Java. */
+    private static final List<Pattern> DEFINITIONS = Stream.of(
+            "\\(?(?:(?:pub\\S*|public|private|protected|internal|static|export|default|async|local|abstract|final|override|unsafe|const) )*"
+                    + "(?:def|defp|defn|defun|fn|fun|func|function|sub|proc|class|struct|enum|interface|trait) (?:\\([^)]*\\) |self\\.)?"
+                    + NAME + "(?: *[(<\\[{:;=?!]| (?:extends|implements|do)\\b|$)",
+            "(?:(?:export|const|let|var) )*" + NAME + " *(?:=|<-) *(?:async )?(?:function\\b|\\([^)]*\\)[^=]*=>)",
+            "(?:[\\w<>\\[\\],.*&:?]+ +)*[*&]*(?:\\w+::)?" + NAME + " *\\([^;(){}\"']*\\)[\\w ,:<>\\[\\].|]*\\{")
+            .map(Pattern::compile)
+            .toList();
+    private static final Set<String> STATEMENTS = Set.of("if", "elseif", "for", "foreach", "while", "switch", "catch",
+            "try", "when", "with", "using", "lock", "synchronized", "function", "func", "match", "return");
+    private static final Pattern STATEMENT = Pattern.compile("(?:if|else|for|while|switch|match|return|new|go|defer)\\b");
+
+    private final boolean prose;
+
+    SourceLines(String path) {
+        prose = PROSE_FILE.matcher(path).find();
+    }
+
+    /** Whether the line has only a comment or an ellipsis. */
+    boolean isNote(String line) {
+        return line.length() <= MAX_LINE_CHARS && (prose ? NOTE_IN_PROSE : NOTE_IN_CODE).matcher(line).matches();
+    }
+
+    /** Whether a note begins or ends with an ellipsis. */
+    static boolean marksOmission(String note) {
+        return OMISSION.matcher(note).find();
+    }
+
+    boolean isCode(String line) {
+        return WORD.matcher(line).find() && !line.equals("pass") && !line.equals("end") && !isNote(line);
+    }
+
+    static Stream<String> words(String text) {
+        return WORD.matcher(text).results().map(word -> word.group());
+    }
+
+    /** The names of the functions and types that these lines define. */
+    List<String> definitions(List<String> lines) {
+        var names = new ArrayList<String>();
+        for (int at = 0; !prose && at < lines.size(); at++) {
+            var line = lines.get(at) + (at + 1 < lines.size() && lines.get(at + 1).equals("{") ? " {" : "");
+            if (line.length() <= MAX_LINE_CHARS && !STATEMENT.matcher(line).lookingAt()) {
+                DEFINITIONS.stream()
+                        .map(form -> form.matcher(line))
+                        .filter(found -> found.lookingAt() && !STATEMENTS.contains(found.group(1)))
+                        .findFirst()
+                        .ifPresent(found -> names.add(found.group(1)));
+            }
+        }
+        return names;
+    }
+}

@@ -1,0 +1,65 @@
+package io.claudeflow.swarm.cli.task.patch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.terminal.Paint;
+import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.cli.terminal.Questions;
+import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.mesh.hivemind.Proof;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Why a patch is applied only if a person says yes: it weakens the check, drops code, or has an objection.
+ *
+ * @param reasons sentences for people; empty: the patch is trusted
+ */
+public record Distrust(List<String> reasons) {
+    public static final Distrust NONE = new Distrust(List.of());
+
+    /** The patch of a follow-up includes the earlier patches, unless a pull request has got these already. */
+    public static Distrust of(KubeObject task) {
+        var reasons = new ArrayList<>(ofVerdict(task.json().at("/status/proof")).reasons());
+        if (!task.json().path("spec").has("pullRequest")) {
+            EarlierVerdicts.recorded(task).forEach(verdict -> reasons.add("It includes the patch of " + verdict));
+        }
+        return new Distrust(List.copyOf(reasons));
+    }
+
+    /** @param proof has the fields of {@code status.proof}, or is missing */
+    public static Distrust ofVerdict(JsonNode proof) {
+        return Proof.distrusts(proof.path("reason").asText(), proof.path("review").asText())
+                ? new Distrust(List.of(VerdictLines.message(proof)))
+                : NONE;
+    }
+
+    public boolean exists() {
+        return !reasons.isEmpty();
+    }
+
+    /** Prints the reasons. A long patch pushes them out of the window, so call it after the patch. */
+    public void explain(Terminal terminal) {
+        terminal.say(Paint.BAD.on("The swarm distrusts this patch, so only a person's yes applies it.", terminal.colour()));
+        reasons.forEach(reason -> terminal.say("  " + Phrases.printable(reason)));
+    }
+
+    /** Prints the reasons, and asks the person at the terminal. Returns false for a script. */
+    public boolean isOverruled(Terminal terminal) {
+        explain(terminal);
+        return new Questions(terminal).confirm("Apply it all the same?");
+    }
+
+    /**
+     * Prints the commands with which a person reads the patch and says yes.
+     *
+     * @param diff the {@code swarm task diff} of this patch
+     * @param folder a command that changes to the task's folder, followed by {@code &&}; empty: the user is there
+     * @param intoFolder whether the task has got a folder, and not a repository on a server
+     */
+    public static void sayCommands(Terminal terminal, String diff, String folder, boolean intoFolder) {
+        terminal.say("No file was changed. To read the patch: " + diff);
+        terminal.say("If you have read it and want it, say yes with: " + folder + diff
+                + (intoFolder ? " --apply --yes" : " --yes | git apply"));
+    }
+}
