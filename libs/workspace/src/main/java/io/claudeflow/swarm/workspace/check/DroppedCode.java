@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,8 @@ public final class DroppedCode {
     private static final int MIN_LINES_OF_TRUNCATION = 20;
     private static final int NAMED_DEFINITIONS = 3;
     private static final int MAX_QUOTED_CHARS = 80;
+    /** A package manager writes these, and they shrink when a dependency goes. */
+    private static final Pattern LOCK_FILE = Pattern.compile("[.-]lock(\\.\\w+)?$|go\\.sum$");
 
     private final List<ChangedFile> files = new ArrayList<>();
     /** A line or a name that the patch adds anywhere has moved, and is not lost. */
@@ -170,7 +173,7 @@ public final class DroppedCode {
     private Optional<String> truncation(ChangedFile file) {
         long lost = lostLines(file, file.removed()) - file.countCode(file.added());
         long all = file.countCode(file.before());
-        return file.deleted() || lost < MIN_LINES_OF_TRUNCATION || 2 * lost <= all
+        return file.deleted() || LOCK_FILE.matcher(file.path()).find() || lost < MIN_LINES_OF_TRUNCATION || 2 * lost <= all
                 || !file.syntax().definitions(file.removed()).isEmpty()
                         ? Optional.empty()
                         : Optional.of("removes " + lost + " of the " + all + " lines of " + file.path());

@@ -18,7 +18,7 @@ final class SourceLines {
     private static final Pattern NOTE_IN_CODE = Pattern.compile(TEXT_NOTE
             + "|(?:(?:pass|\\.{3}) +)?(?:#(?!include|define|if|else|endif|pragma|import|[\\[!])|//|\\{?/\\*|\\* |--(?!\\w)|[;%!'] |;;|%%|\\(\\*|\\{[-#]|REM ).*"
             + "|\"{3}.+\"{3}|.*\\{ */\\*.*\\*/ *}[;,]?");
-    private static final Pattern OMISSION = Pattern.compile("^\\W*" + ELLIPSIS + "|" + ELLIPSIS + "\\W*$");
+    private static final Pattern OMISSION = Pattern.compile("^\\W*" + ELLIPSIS + "|[\\p{L} ]" + ELLIPSIS + "\\W*$");
     private static final Pattern PROSE_FILE = Pattern.compile("(?i)\\.(md|mdx|rst|txt|adoc)$|(^|/)(README|CHANGE\\w+|NEWS)$");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+");
     private static final String NAME = "([\\p{L}_$][\\p{L}\\p{N}_$]*+)";
