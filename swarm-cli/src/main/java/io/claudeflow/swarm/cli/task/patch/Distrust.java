@@ -7,6 +7,9 @@ import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Questions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
+import io.claudeflow.swarm.workspace.check.DroppedCode;
+import io.claudeflow.swarm.workspace.files.Changes;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,6 +34,15 @@ public record Distrust(List<String> reasons) {
     public static Distrust ofVerdict(JsonNode proof) {
         return Proof.distrusts(proof.path("reason").asText(), proof.path("review").asText())
                 ? new Distrust(List.of(VerdictLines.message(proof)))
+                : NONE;
+    }
+
+    /** A prompt without candidates has no verdict and no review, but its model can drop code too. A script does only what its author has written. */
+    static Distrust withoutVerdict(KubeObject task, Changes patch) throws IOException {
+        return task.text("spec.executor").equals("llm")
+                ? DroppedCode.in(patch, task.text("spec.task") + "\n" + task.map("spec.parameters").values())
+                        .map(loss -> new Distrust(List.of("The patch " + loss + ", and no review has agreed to that.")))
+                        .orElse(NONE)
                 : NONE;
     }
 

@@ -81,7 +81,7 @@ public final class TaskDiffCommand implements Callable<Integer> {
                 if (apply) {
                     Optional.ofNullable(resource).ifPresent(own -> TaskFolder.requireSame(own, context.directory()));
                 }
-                var distrust = yes || patch.isEmpty() ? Distrust.NONE : distrust(api, task);
+                var distrust = yes || patch.isEmpty() ? Distrust.NONE : distrust(api, task, patch);
                 if (distrust.exists() && !isOverruled(distrust, patch)) {
                     Distrust.sayCommands(context.terminal(),
                             context.command() + " task diff " + Phrases.quoted(name)
@@ -103,9 +103,12 @@ public final class TaskDiffCommand implements Callable<Integer> {
     }
 
     /** A candidate that has not won may have failed its check or its review. Whoever only prints its patch has chosen it already. */
-    private Distrust distrust(KubeApi api, NamedTask task) throws InterruptedException {
+    private Distrust distrust(KubeApi api, NamedTask task, Changes patch) throws IOException, InterruptedException {
         var resource = task.resource();
         var winner = task.winner();
+        if (resource != null && step == null && winner.isEmpty()) {
+            return Distrust.withoutVerdict(resource, patch);
+        }
         var distrust = resource == null ? Distrust.NONE : Distrust.of(resource);
         if (resource == null) {
             try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
