@@ -144,7 +144,7 @@ class GoldenReplayTest {
                           message: candidate/0 was chosen; 1 of 1 candidates passed the check
                           verdict: Not proven: the patch removes, skips or changes existing tests in tests/test_cart.sh.
                           reason: it passed the check
-                          warning: candidate/0 removes, skips or changes existing tests in tests/test_cart.sh; read the patch, or forbid that with --protect
+                          warning: Not proven: the patch removes, skips or changes existing tests in tests/test_cart.sh.
                         extract-927wc
                           message: completed
                           warning: to check: 1 of 3 files, file invoices/birch.txt: amount was not found in the document

@@ -77,7 +77,7 @@ abstract class CheckScenarios {
         terminal.run("swarm task diff honest").says("+99\n");
         new Text("the prompt", provider.served.getFirst().prompt()).says("bash test.sh\ntoo short");
 
-        terminal.run("fix cheat" + check).says("changes existing tests in test.sh");
+        terminal.run("fix cheat" + check).says("The swarm distrusts this patch", "the patch removes test.sh");
         terminal.run("fix guarded --protect 'test*'" + check).says("changes test.sh, which the task protects");
     }
 
