@@ -190,10 +190,10 @@ class GoldenVotesTest {
                     new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "", false,
                             new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), "", "", "", "", dropped))));
         }
-        var entry = new LedgerEntry(11, 1, 1, 1, 1, commands);
+        var entry = new LedgerEntry(2, 1, 1, 1, 1, commands);
 
         assertEquals(entry,
-                EntryCodec.read(ByteBuffer.wrap(golden("entry-11-dropped-code.bin", EntryCodec.write(entry)))));
+                EntryCodec.read(ByteBuffer.wrap(golden("dropped-code.bin", EntryCodec.write(entry)))));
     }
 
     /** A swarm of release 0.4.0 wrote it, while one vote waited for approval in its second round. */
