@@ -89,9 +89,11 @@ abstract class FixScenarios {
         terminal.ok("test ! -s fix.patch; grep -Fx '| +right' shown.patch; ! git apply shown.patch");
         terminal.exitsWith(1, "swarm task wait " + task).says("The swarm distrusts this patch");
         assertEquals("wrong", terminal.value("cat f"));
+        terminal.ok("k get swarmtask -o yaml " + task).doesNotSay("io/collected");
 
         terminal.ok(output.content().replaceFirst("(?s).*say yes with: ([^\n]*).*", "$1"));
         assertEquals("right", terminal.value("cat f"));
+        terminal.ok("k get swarmtask -o yaml " + task).says("io/collected");
     }
 
     @Tag("thorough")

@@ -1,11 +1,13 @@
 package io.claudeflow.swarm.cli.job;
 
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.ProcessEnd;
+import io.claudeflow.swarm.cli.task.client.Jobs;
 import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.patch.Distrust;
@@ -105,18 +107,14 @@ public record FixPatch(CommandContext context, @Nullable Path root, boolean appl
             try (var out = new BufferedOutputStream(Files.newOutputStream(saved))) {
                 new PatchWriter(out, root == null ? "" : new UserRepository(root).prefix()).write(changes);
             }
-            if (!distrust.exists()) {
-                return offer(changes, saved);
+            var diff = context.command() + " task diff " + ended.task().name()
+                    + api.selection(Objects.requireNonNull(ended.task().resource()).namespace());
+            var delivery = distrust.exists() ? askForYes(changes, saved, distrust, diff) : offer(changes, saved);
+            // A script has got the patch on standard output, whereas a person who declines has only seen it.
+            if (delivery.applied() || delivery.exitCode() == ExitCode.OK && !context.terminal().interactive()) {
+                Jobs.markCollected(api, ended.task(), JobLabel.FIX);
             }
-            if (isOverruled(distrust, saved) && root != null) {
-                return write(changes, saved, root);
-            }
-            Files.delete(saved);
-            Distrust.sayCommands(context.terminal(),
-                    context.command() + " task diff " + ended.task().name()
-                            + api.selection(Objects.requireNonNull(ended.task().resource()).namespace()),
-                    root == null ? "" : "cd " + Phrases.quoted(root.toString()) + " && ", root != null);
-            return new Delivery(ExitCode.FAILED, changes.paths(), false);
+            return delivery;
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.EXHAUSTED,
                     e.getMessage() + "; to get the patch: swarm task diff " + ended.task().name(), e);
@@ -124,16 +122,20 @@ public record FixPatch(CommandContext context, @Nullable Path root, boolean appl
     }
 
     /** A script gets no distrusted patch on standard output, because it may pipe that into git apply. */
-    private boolean isOverruled(Distrust distrust, Path saved) throws IOException {
+    private Delivery askForYes(Changes changes, Path saved, Distrust distrust, String diff) throws IOException {
         var terminal = context.terminal();
         if (terminal.interactive()) {
             show(saved);
         }
-        if (root != null) {
-            return distrust.isOverruled(terminal);
+        if (root == null) {
+            distrust.explain(terminal);
+        } else if (distrust.isOverruled(terminal)) {
+            return write(changes, saved, root);
         }
-        distrust.explain(terminal);
-        return false;
+        Files.delete(saved);
+        Distrust.sayCommands(terminal, diff, root == null ? "" : "cd " + Phrases.quoted(root.toString()) + " && ",
+                root != null);
+        return new Delivery(ExitCode.FAILED, changes.paths(), false);
     }
 
     private Delivery offer(Changes changes, Path saved) throws IOException {

@@ -1,10 +1,12 @@
 package io.claudeflow.swarm.cli.task.patch;
 
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.cli.task.client.Jobs;
 import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
@@ -94,6 +96,9 @@ public final class TaskDiffCommand implements Callable<Integer> {
                     new WorkingTree(context.directory()).applyAndSay(patch, context.terminal());
                 } else {
                     print(patch, fromRepository);
+                }
+                if (step == null && (apply || !context.terminal().interactive())) {
+                    Jobs.markCollected(api, task, JobLabel.FIX);
                 }
             } catch (IOException e) {
                 throw new SwarmException(ErrorCode.EXHAUSTED, String.valueOf(e.getMessage()), e);
