@@ -91,7 +91,8 @@ abstract class FixScenarios {
         assertEquals("wrong", terminal.value("cat f"));
         terminal.ok("k get swarmtask -o yaml " + task).doesNotSay("io/collected");
 
-        terminal.ok(output.content().replaceFirst("(?s).*say yes with: ([^\n]*).*", "$1"));
+        // The terminal adds the namespace to every command.
+        terminal.ok(output.content().replaceFirst("(?s).*say yes with: ([^\n]*) -n \\S+([^\n]*).*", "$1$2"));
         assertEquals("right", terminal.value("cat f"));
         terminal.ok("k get swarmtask -o yaml " + task).says("io/collected");
     }

@@ -105,7 +105,8 @@ abstract class IssueScenarios {
                 .until(() -> String.join("\n", repository.commentsBy(SWARM, issue)), text -> text.contains("--yes"));
         assertEquals(List.of(), repository.pullRequestStates(), "a distrusted patch gets no pull request");
 
-        terminal.ok(refusal.replaceFirst("(?s).*(swarm task retry .*? --yes).*", "$1 --wait"));
+        // The terminal adds the namespace to every command.
+        terminal.ok(refusal.replaceFirst("(?s).*(swarm task retry \\S+) -n \\S+( --yes).*", "$1$2 --wait"));
         awaitReportOfAPullRequest(repository, issue);
 
         var pull = repository.pullRequest(issue + 1);
