@@ -3,7 +3,6 @@ package io.claudeflow.swarm.workspace.files;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -32,12 +31,12 @@ public final class Renames {
         for (var file : deleted.entrySet()) {
             byContent.put(file.getValue().id(), file.getKey());
         }
-        for (var path : List.copyOf(created.keySet())) {
-            var from = byContent.isEmpty() ? null : byContent.remove(created.get(path).id());
+        for (var file : new TreeMap<>(created).entrySet()) {
+            var from = byContent.isEmpty() ? null : byContent.remove(file.getValue().id());
             if (from != null) {
-                renames.put(path, new Source(from, 100));
+                renames.put(file.getKey(), new Source(from, 100));
                 deleted.remove(from);
-                created.remove(path);
+                created.remove(file.getKey());
             }
         }
         long pairs = (long) deleted.size() * created.size();
