@@ -1,8 +1,11 @@
 package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -77,7 +80,9 @@ final class CleanUpScenario {
                 .says(GONE, "swarm task diff --namespace clean-up " + patch);
         terminal.exitsWith(2, "s task submit --from " + patch).says(GONE, "swarm fix");
         assertEquals(calls, provider.served.size());
+        assertEquals(List.of(true, false), List.of(isCollected(table), isCollected(patch)));
         shop.ok("s task diff --apply " + patch + "; python3 -m unittest");
+        assertTrue(isCollected(patch));
         shop.ok("s task submit --wait --from " + kept);
 
         terminal.ok(EXTRACT + " --prompt Again. -o second.jsonl");
@@ -99,5 +104,16 @@ final class CleanUpScenario {
         terminal.ok("k patch swarmtask " + table + " --type merge -p '{\"spec\": {\"ttlSecondsAfterFinished\": 0}}'");
         terminal.ok("k wait --for=delete --timeout=1m swarmtask/" + table);
         terminal.ok(EXTRACT + " -o third.jsonl; grep -c 4711 third.jsonl").says("30 reused");
+
+        terminal.ok("s memory list swarm.texts").says("item-text");
+        terminal.ok("s task delete --selector swarm.claudeflow.io/job=extract");
+        Awaitility.await("the texts have gone with their tasks")
+                .atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> terminal.ok("s memory list swarm.texts").doesNotSay("item-text"));
+    }
+
+    private boolean isCollected(String task) {
+        return terminal.value("k get swarmtask -o jsonpath={.metadata.annotations} " + task + "; echo .")
+                .contains("swarm.claudeflow.io/collected");
     }
 }

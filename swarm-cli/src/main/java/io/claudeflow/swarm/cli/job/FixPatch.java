@@ -110,8 +110,8 @@ public record FixPatch(CommandContext context, @Nullable Path root, boolean appl
             var diff = context.command() + " task diff " + ended.task().name()
                     + api.selection(Objects.requireNonNull(ended.task().resource()).namespace());
             var delivery = distrust.exists() ? askForYes(changes, saved, distrust, diff) : offer(changes, saved);
-            // A script has got the patch on standard output, whereas a person who declines has only seen it.
-            if (delivery.applied() || delivery.exitCode() == ExitCode.OK && !context.terminal().interactive()) {
+            // Python and assistants also get the patch on standard output, and their users may still decline it.
+            if (delivery.applied()) {
                 Jobs.markCollected(api, ended.task(), JobLabel.FIX);
             }
             return delivery;

@@ -97,7 +97,7 @@ public final class TaskDiffCommand implements Callable<Integer> {
                 } else {
                     print(patch, fromRepository);
                 }
-                if (step == null && (apply || !context.terminal().interactive())) {
+                if (step == null && (apply || context.terminal().redirected())) {
                     Jobs.markCollected(api, task, JobLabel.FIX);
                 }
             } catch (IOException e) {

@@ -22,6 +22,7 @@ import io.claudeflow.swarm.cli.task.table.RepositoryRows;
 import io.claudeflow.swarm.cli.task.table.RepositoryTable;
 import io.claudeflow.swarm.cli.task.table.RowsToCheck;
 import io.claudeflow.swarm.cli.task.table.Sample;
+import io.claudeflow.swarm.cli.task.table.TableCollection;
 import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.cli.task.table.TableParts;
 import io.claudeflow.swarm.cli.task.table.TaskRuns;
@@ -311,6 +312,7 @@ public final class TaskOutput {
         } else {
             return new PrintedTable(List.of(), null, summary);
         }
+        TableCollection.record(api, task.get(), file, terminal);
         // The table has the whole results, so the warning that their combination is cut does not apply.
         warned.add(ResultFlaws.RESULT_CUT);
         return new PrintedTable(results.runs(), table, summary);
