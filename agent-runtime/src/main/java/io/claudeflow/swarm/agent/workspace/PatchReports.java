@@ -2,17 +2,21 @@ package io.claudeflow.swarm.agent.workspace;
 
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
+import io.claudeflow.swarm.mesh.hivemind.Workspace;
 import io.claudeflow.swarm.workspace.check.DroppedCode;
 import io.claudeflow.swarm.workspace.check.RemovedFiles;
 import io.claudeflow.swarm.workspace.check.TestChanges;
 import io.claudeflow.swarm.workspace.files.ChangedTests;
 import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.FolderScan;
 import io.claudeflow.swarm.workspace.files.PatchHead;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 
@@ -66,6 +70,35 @@ record PatchReports(RunOutput output, String baselineReport, String request) {
         } else {
             output.expectations(tests.expectations(output.mask()::on, OutputLimits.MAX_EXPECTATION_CHARS));
         }
+    }
+
+    void warnOfContent(Changes changes, Workspace workspace, NavigableMap<String, FileVersion> inputs)
+            throws IOException {
+        MaskedEdits.firstWithNewSecret(changes, output.mask())
+                .ifPresent(path -> output.warn("it has written a secret into " + path
+                        + ", so the patch has it, and so do backups until you delete the task"));
+        if (workspace.inputs().stream().anyMatch(input -> input.gitUrl() != null)) {
+            LineEndings.firstNotNormalized(changes, inputs)
+                    .ifPresent(path -> output.warn(path
+                            + " now has CRLF line endings, which .gitattributes may normalize; a pull request stores the file as git would, but the patch keeps them"));
+        }
+    }
+
+    void warnOfUnusedPatterns(List<String> protect, Collection<String> inputs) {
+        for (var pattern : protect) {
+            if (!pattern.startsWith("!") && inputs.stream().noneMatch(FolderScan.matcher(List.of(pattern)))) {
+                output.warn("protect: " + pattern + " matches none of the inputs");
+            }
+        }
+    }
+
+    void warnOfSetupChanges(Changes changes, WorkingCopy copy) {
+        changes.paths()
+                .stream()
+                .filter(copy::changedByInstaller)
+                .findFirst()
+                .ifPresent(path -> output.warn("the set-up and the step have both changed " + path
+                        + ", so the patch has the set-up's change too"));
     }
 
     void warnOfDroppedEdits(WorkingCopy copy, Set<Path> artifactFiles) {

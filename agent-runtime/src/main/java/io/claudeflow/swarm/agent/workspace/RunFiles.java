@@ -270,11 +270,7 @@ public final class RunFiles implements AutoCloseable {
             return;
         }
         artifacts.store(copy.folder().root());
-        for (var pattern : Objects.requireNonNullElse(protect, List.<String>of())) {
-            if (!pattern.startsWith("!") && inputs.keySet().stream().noneMatch(FolderScan.matcher(List.of(pattern)))) {
-                output.warn("protect: " + pattern + " matches none of the inputs");
-            }
-        }
+        reports.warnOfUnusedPatterns(Objects.requireNonNullElse(protect, List.of()), inputs.keySet());
         boolean required = workspace.hasFiles() && !isCheck() && !key.path().equals(StepKey.EXIT);
         try {
             if (required
@@ -291,12 +287,7 @@ public final class RunFiles implements AutoCloseable {
                 if (forbidden.isPresent()) {
                     throw ProtectedFileException.of(forbidden.get());
                 }
-                changes.paths()
-                        .stream()
-                        .filter(copy::changedByInstaller)
-                        .findFirst()
-                        .ifPresent(path -> output.warn("the set-up and the step have both changed " + path
-                                + ", so the patch has the set-up's change too"));
+                reports.warnOfSetupChanges(changes, copy);
                 reports.warnOfDroppedEdits(copy, artifactFiles);
                 storeChanges(changes, Objects.requireNonNullElse(protect, List.of()));
             }
@@ -322,14 +313,7 @@ public final class RunFiles implements AutoCloseable {
             }
             return;
         }
-        MaskedEdits.firstWithNewSecret(changes, output.mask())
-                .ifPresent(path -> output.warn("it has written a secret into " + path
-                        + ", so the patch has it, and so do backups until you delete the task"));
-        if (workspace.inputs().stream().anyMatch(input -> input.gitUrl() != null)) {
-            LineEndings.firstNotNormalized(changes, inputs)
-                    .ifPresent(path -> output.warn(path
-                            + " now has CRLF line endings, which .gitattributes may normalize; a pull request stores the file as git would, but the patch keeps them"));
-        }
+        reports.warnOfContent(changes, workspace, inputs);
         var upload = memory.upload(key.taskUid(), StoredArchive.CHANGES + StoredArchive.step(key.path()), key.attempt(),
                 workspace.hasFiles() ? output::warn : _ -> {});
         if (changes.isEmpty()) {

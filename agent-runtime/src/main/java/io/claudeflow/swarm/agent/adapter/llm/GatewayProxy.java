@@ -2,8 +2,8 @@ package io.claudeflow.swarm.agent.adapter.llm;
 
 import io.claudeflow.swarm.agent.executor.llm.LlmExecutor;
 import io.claudeflow.swarm.agent.executor.llm.ModelLookup;
+import io.claudeflow.swarm.agent.llm.MaskedRequest;
 import io.claudeflow.swarm.agent.script.GatewayRun;
-import io.claudeflow.swarm.agent.script.MaskedRequest;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
+import io.claudeflow.swarm.agent.llm.MaskedRequest;
 import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.llm.Replies;
 import io.claudeflow.swarm.agent.llm.SilentCuts;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.script.GatewayRun;
-import io.claudeflow.swarm.agent.script.MaskedRequest;
 import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.documents.DocumentMemory;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.script;
+package io.claudeflow.swarm.agent.llm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.script;
+package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
