@@ -7,9 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Takes the changes and the artifacts of earlier steps out of a working copy for a while, so that a set-up can have the network without running what a
@@ -21,6 +25,8 @@ public final class WithheldChanges {
     private final Changes changes;
     private final Path store;
     private final List<String> artifacts = new ArrayList<>();
+    /** The time of access of each file that is back in its unchanged version. */
+    private final Map<String, FileTime> unchanged = new TreeMap<>();
 
     /**
      * @param store an empty folder on the same file system, which no command can see
@@ -42,10 +48,31 @@ public final class WithheldChanges {
         for (var path : changes.before().keySet()) {
             var file = copy.folder().resolve(path);
             if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                Files.setLastModifiedTime(file, early);
+                // Linux records the next read of a file whose time of access is not after its time of change.
+                times(file).setTimes(early, early, null);
+                unchanged.put(path, times(file).readAttributes().lastAccessTime());
             }
         }
         copy.begin(files.state(copy));
+    }
+
+    /**
+     * Names a changed file whose unchanged version has been read, so that what the set-up has built from it is outdated. A file system that records no
+     * reads gives none. Call it before {@link #restore}.
+     */
+    public Optional<String> readMeanwhile() throws IOException {
+        for (var entry : unchanged.entrySet()) {
+            var file = copy.folder().resolve(entry.getKey());
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                    && !times(file).readAttributes().lastAccessTime().equals(entry.getValue())) {
+                return Optional.of(entry.getKey());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static BasicFileAttributeView times(Path file) {
+        return Files.getFileAttributeView(file, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Puts the changes and the artifacts back. */

@@ -76,6 +76,19 @@ abstract class NetworkScenarios {
         assertEquals(List.of(), server.downloads);
     }
 
+    @Tag("thorough")
+    @Test
+    void aSetupThatBuildsFromThePatchDoesNotFailIt() {
+        files.candidates("echo right > f");
+        var fix = "swarm fix 'grep -q right built' --candidates 1 --setup '%s; cp f built'";
+
+        terminal.run(fix.formatted(download)).says("it has read f without its changes", "--network");
+        assertEquals(2, files.provider.served.size(), "the candidate is not asked for a repair");
+
+        terminal.ok(fix.formatted("mkdir -p ~/.cache/downloads; [ -e ~/.cache/downloads/f ] || " + download
+                + "; touch ~/.cache/downloads/f")).says("Proven:");
+    }
+
     @Test
     void aSetupHasTheNetworkOnlyBeforeThePatch() {
         var fix = "swarm fix 'grep -q right f' --candidates 1 --setup 'bash install; " + download + "'";

@@ -145,11 +145,20 @@ final class CheckRun {
      * the failures. Tests that pass may log errors of the network too, and must not keep a candidate from its repair.
      */
     private boolean warnOfNetwork(StepCommands.Exit exit) {
-        var line = launch.offline() && !exit.succeeded() && request.fields().network() == null
-                ? NetworkNeed.shownBy(files.isBaseline() ? exit.output().excerpt() : exit.output().tail())
-                : Optional.<String>empty();
-        line.ifPresent(cause -> output.warn("the check seems to need the network, which the sandbox closes: " + cause));
-        return line.isPresent();
+        if (!launch.offline() || exit.succeeded() || request.fields().network() != null) {
+            return false;
+        }
+        var warning = NetworkNeed.shownBy(files.isBaseline() ? exit.output().excerpt() : exit.output().tail())
+                .map(line -> "the check seems to need the network, which the sandbox closes: " + line)
+                .or(() -> environment.outdatedSource().map(CheckRun::outdatedBuild));
+        warning.ifPresent(output::warn);
+        return warning.isPresent();
+    }
+
+    /** A failure after such a set-up says nothing about the changes. */
+    static String outdatedBuild(String source) {
+        return "the set-up needs the network, so it has read " + source + " without its changes; build in the check or"
+                + " the script instead, install with 'pip install -e', or use " + NetworkNeed.OPTION;
     }
 
     private boolean warnOfRefusal(StepCommands.Exit exit) {

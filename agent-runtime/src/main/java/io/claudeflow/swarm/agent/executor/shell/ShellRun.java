@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a script, from creating its folder to its outcome, on one virtual thread.  */
@@ -36,6 +37,8 @@ final class ShellRun {
     private final StepCommands commands;
     private final long begin = AwakeClock.SYSTEM.nanos();
     private final String script;
+    /** Whether a set-up of this run has had the network, and so has filled the cache of downloads. */
+    private boolean downloaded;
 
     ShellRun(StepEnvironment.Shared shared, StepRequest request, StepCommands commands) {
         this.shared = shared;
@@ -66,7 +69,8 @@ final class ShellRun {
 
     /**
      * On changed files, the set-up has no network. If it needs the network, the run begins again with the set-up before the changes. That takes a new folder,
-     * because the first set-up may have run code from a model.
+     * because the first set-up may have run code from a model. If the set-up turns out to build from the changed files, it gets one more try on them, with
+     * the downloads that it has cached meanwhile.
      */
     private StepOutcome runInNewFolder(String bash, @Nullable CheckpointData checkpoint, boolean withholds)
             throws IOException, InterruptedException {
@@ -82,7 +86,11 @@ final class ShellRun {
             if (checkpoint != null) {
                 Files.write(folder.checkpoint(), checkpoint.bytes());
             }
-            return run(bash, folder, checkpoint != null, withholds);
+            var outcome = run(bash, folder, checkpoint != null, withholds);
+            if (outcome.isPresent()) {
+                return outcome.get();
+            }
+            commands.say("the set-up has read a file that is changed, so it runs again on the changes, with its cached downloads");
         } catch (SetupFailedException e) {
             if (!e.lacksNetwork() || files == null) {
                 return setupFailed(e);
@@ -91,11 +99,11 @@ final class ShellRun {
             if (list.isPresent()) {
                 return lacksNetwork(e, list.get(), files);
             }
+            commands.say("the set-up needs the network, so it runs again on the unchanged inputs, and the changes are applied after it");
         } finally {
             remove(folder);
         }
-        commands.say("the set-up needs the network, so it runs again on the unchanged inputs, and the changes are applied after it");
-        return runInNewFolder(bash, checkpoint, true);
+        return runInNewFolder(bash, checkpoint, !withholds);
     }
 
     /** The dependencies of the unchanged inputs would not show whether the changed list of dependencies works. */
@@ -108,7 +116,8 @@ final class ShellRun {
                 + NetworkNeed.OPTION);
     }
 
-    private StepOutcome run(String bash, StepFolder folder, boolean resumes, boolean withholds)
+    /** Returns nothing if the run has to begin again, with the set-up on the changed files. */
+    private Optional<StepOutcome> run(String bash, StepFolder folder, boolean resumes, boolean withholds)
             throws SetupFailedException, InterruptedException {
         var program = new ArrayList<>(Shebang.command(script, bash));
         program.add(folder.script().toString());
@@ -117,7 +126,7 @@ final class ShellRun {
         try {
             var reused = Reuse.outcome(request);
             if (reused.isPresent()) {
-                return reused.get();
+                return reused;
             }
             work = files == null ? null : checkOut(files, folder.work().toRealPath());
             var item = files == null ? null : files.items().item();
@@ -126,9 +135,9 @@ final class ShellRun {
                         new Folder(folder.root()).write("item", item.data()).toString()));
             }
         } catch (SwarmException e) {
-            return notStarted(String.valueOf(e.getMessage()));
+            return Optional.of(notStarted(String.valueOf(e.getMessage())));
         } catch (IOException e) {
-            return notStarted("its files could not be fetched: " + e.getMessage());
+            return Optional.of(notStarted("its files could not be fetched: " + e.getMessage()));
         }
         if (script.contains("\r\n")) {
             commands.say(
@@ -136,16 +145,21 @@ final class ShellRun {
                             + " commands take it for a part of their last word");
         }
         try (var environment = new StepEnvironment(shared, request, folder, commands)) {
-            var outcome = execute(program, environment, work, environment.prepare(work, resumes, withholds));
-            return outcome.end() == StepOutcome.End.SUCCEEDED && files != null && work != null
+            var launch = environment.prepare(work, resumes, withholds);
+            if (environment.outdatedSource().isPresent() && !downloaded) {
+                downloaded = true;
+                return Optional.empty();
+            }
+            var outcome = execute(program, environment, work, launch);
+            return Optional.of(outcome.end() == StepOutcome.End.SUCCEEDED && files != null && work != null
                     ? stored(outcome, files, work)
-                    : outcome;
+                    : outcome);
         } catch (SetupFailedException e) {
             throw e;
         } catch (IOException | IllegalArgumentException e) {
-            return StepOutcome.notStarted("the script could not be started: " + e.getMessage());
+            return Optional.of(StepOutcome.notStarted("the script could not be started: " + e.getMessage()));
         } catch (SwarmException e) {
-            return notStarted(String.valueOf(e.getMessage()));
+            return Optional.of(notStarted(String.valueOf(e.getMessage())));
         }
     }
 
@@ -167,6 +181,7 @@ final class ShellRun {
                     && lock.acquire(MachineLock.Mode.PRESENT, () -> false);
             var exit = commands.run(launch, "script", program, null);
             environment.warnOfEditsOutside();
+            environment.outdatedSource().map(CheckRun::outdatedBuild).ifPresent(commands.listener().output()::warn);
             if (request.fields().network() == null && launch.networkNeed(exit).isPresent()) {
                 commands.listener()
                         .output()

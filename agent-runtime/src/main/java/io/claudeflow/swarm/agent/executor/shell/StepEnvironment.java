@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,7 @@ final class StepEnvironment implements Closeable {
     private @Nullable StepBorrowing borrowing;
     private StepView view;
     private @Nullable StepSandbox sandbox;
+    private Optional<String> outdatedSource = Optional.empty();
 
     /** What all steps of an agent share. */
     record Shared(ShellConfig config, ScriptRuntime runtime, Sandbox sandbox) {
@@ -133,6 +135,7 @@ final class StepEnvironment implements Closeable {
                 copy.keepOutOfChanges();
             }
             if (withheld != null) {
+                outdatedSource = withheld.readMeanwhile();
                 withheld.restore();
             }
         }
@@ -140,6 +143,11 @@ final class StepEnvironment implements Closeable {
             borrowing.ready();
         }
         return ready;
+    }
+
+    /** Names a changed file that the set-up has read before its change, for example to build from it. Call it after {@link #prepare}. */
+    Optional<String> outdatedSource() {
+        return outdatedSource;
     }
 
     private StepCommands.Launch launch(Map<String, String> variables, Network network) throws IOException {

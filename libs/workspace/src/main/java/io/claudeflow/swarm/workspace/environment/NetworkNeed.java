@@ -35,7 +35,8 @@ public final class NetworkNeed {
     /** Maven goes on after these lines, for example when it cannot look for a newer snapshot. */
     private static final Pattern PASSING_REMARK = Pattern.compile("\\s*\\[(WARNING|INFO)] ");
     private static final Pattern REFUSED = Pattern
-            .compile("(?i)connection (to \\S+ )?refused|ECONNREFUSED|Connect call failed|(Failed to|Can't) connect to");
+            .compile("(?i)connection (to \\S+ )?refused|ECONNREFUSED|Connect call failed"
+                    + "|(Failed to|Unable to|Could not|Cannot|Can't) (\\w+ an? (new )?connection|connect)\\b");
     private static final Pattern PORT = Pattern.compile("(?:[\\w\\]]:|\\bport[ =]|', )(\\d{2,5})\\b");
     private static final Pattern DEPENDENCY_FILE = Pattern.compile("(.*/)?(" + String.join("|",
             "(requirements|constraints)[^/]*\\.(txt|in)", "requirements/[^/]+", "pyproject\\.toml", "setup\\.(py|cfg)",

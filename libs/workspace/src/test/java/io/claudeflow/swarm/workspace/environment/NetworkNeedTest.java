@@ -18,6 +18,8 @@ class NetworkNeedTest {
         "connection to server at \"localhost\" (127.0.0.1), port 5432 failed: Connection refused",
         "connection to server on socket \"/var/run/postgresql/.s.PGSQL.5432\" failed: No such file or directory",
         "PSQLException: Connection to localhost:5432 refused.", "Connect call failed ('127.0.0.1', 5432)",
+        "InterfaceError: Can't create a connection to host localhost and port 5432 (timeout is None).",
+        "Cannot connect to host localhost:5432 ssl:default",
         "No cached version of junit:junit:4.13 available for offline mode."})
     void theLineWithTheCauseIsQuoted(String line) {
         assertEquals(Optional.of(line), need(line));
