@@ -184,10 +184,6 @@ final class LlmRun implements StepRun {
                 .prepare()
                 .map(data -> new String(data.bytes(), StandardCharsets.UTF_8))
                 .filter(json -> !json.isEmpty());
-        if (files.workspace().hasFiles()) {
-            // The secrets of the inputs have to be known before anything is prepared for the model.
-            var _ = files.base();
-        }
         var work = PromptFiles.withTools(step.work(), files);
         var store = new DurableStore(parts.vertx(), agent, step, parts.results(), listener.output());
         var prompt = new StepPrompt(parts, request, work, documents, listener.output());
