@@ -174,6 +174,11 @@ public final class RunOutput {
         output.setKeyRefused(refused);
     }
 
+    /** Records whether the gateway has given up the provider of the last call. */
+    public synchronized void providerDown(boolean down) {
+        output.setProviderDown(down);
+    }
+
     public synchronized void reused() {
         output.setReused(true);
     }

@@ -28,6 +28,7 @@ import io.claudeflow.swarm.hivemind.codec.v1.UpdateRecord;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.AckTasks.Ack;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.Set;
@@ -91,8 +92,10 @@ final class CommandRecords {
                         .setSession(session)
                         .addAllRunning(running.stream().map(AgentRecords::write).toList()));
             case LedgerCommand.RegainAgent(var agent) -> record.setRegain(RegainRecord.newBuilder().setAgentUid(agent));
-            case LedgerCommand.Cancel(var task, var reason, _) ->
-                record.setCancel(CancelRecord.newBuilder().setTaskUid(task).setReason(reason));
+            case LedgerCommand.Cancel(var task, var reason, var kind) -> record.setCancel(CancelRecord.newBuilder()
+                    .setTaskUid(task)
+                    .setReason(reason)
+                    .setSubtaskFailed(kind == Task.TerminationRequest.Kind.SUBTASK_FAILED));
             case LedgerCommand.Update(var task, var generation, var suspend, var priority, var spec, var budget) -> {
                 var update = UpdateRecord.newBuilder()
                         .setTaskUid(task)
@@ -188,7 +191,10 @@ final class CommandRecords {
             case RESTART -> new LedgerCommand.RestartAgent(record.getRestart().getAgentUid(),
                     record.getRestart().getSession(),
                     record.getRestart().getRunningList().stream().map(AgentRecords::read).toList());
-            case CANCEL -> new LedgerCommand.Cancel(record.getCancel().getTaskUid(), record.getCancel().getReason());
+            case CANCEL -> new LedgerCommand.Cancel(record.getCancel().getTaskUid(), record.getCancel().getReason(),
+                    record.getCancel().getSubtaskFailed()
+                            ? Task.TerminationRequest.Kind.SUBTASK_FAILED
+                            : Task.TerminationRequest.Kind.CANCEL);
             case UPDATE -> new LedgerCommand.Update(record.getUpdate().getTaskUid(), record.getUpdate().getGeneration(),
                     record.getUpdate().getSuspend(), record.getUpdate().getPriority(),
                     record.getUpdate().hasSpec() ? SpecRecords.read(record.getUpdate().getSpec()) : null,

@@ -163,11 +163,15 @@ public sealed interface LedgerCommand {
         }
     }
 
-    /** Cancels a task that has not ended. */
-    record Cancel(String taskUid, String reason, boolean byRestore) implements LedgerCommand {
-        /** The log has only this form, because a restore applies its commands before there is a log. */
+    /**
+     * Cancels a task that has not ended.
+     *
+     * @param kind CANCEL; SUBTASK_FAILED, if all further items would fail as one has, which ends only a task that cannot do without them; or RESTORED,
+     *        which is never logged, because a restore applies its commands before there is a log
+     */
+    record Cancel(String taskUid, String reason, Task.TerminationRequest.Kind kind) implements LedgerCommand {
         public Cancel(String taskUid, String reason) {
-            this(taskUid, reason, false);
+            this(taskUid, reason, Task.TerminationRequest.Kind.CANCEL);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.codec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
@@ -69,11 +70,18 @@ class GoldenCodesTest {
     }
 
     @Test
+    void aStopOfFailingItemsIsStoredAndLeavesATaskWithoutItemsAlone() throws IOException {
+        assertNull(stored("items-stopped",
+                new LedgerCommand.Cancel("t", "the provider is down", Task.TerminationRequest.Kind.SUBTASK_FAILED))
+                .termination());
+    }
+
+    @Test
     void aCancellationByARestoreKeepsItsKind() throws IOException {
         var ledger = new Ledger(LedgerImage.empty(1));
         ledger.apply(new LedgerEntry(7, 1, 1, 1, 1,
                 List.of(Samples.submit("t", TaskOrigin.KUBERNETES, TaskSpec.builder().script("x").build()),
-                        new LedgerCommand.Cancel("t", "any words", true))));
+                        new LedgerCommand.Cancel("t", "any words", Task.TerminationRequest.Kind.RESTORED))));
         var task = SnapshotCodec
                 .read(new ByteArrayInputStream(
                         GoldenTest.golden("snapshot-codes-restored.bin", GoldenTest.bytes(ledger.image()))))

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -204,6 +206,20 @@ abstract class ExtractScenarios {
                     assertEquals(reason + " 20", terminal.value("jq -r '.reason, (.rows | length)' r.json | xargs"));
                     terminal.ok("tail -n 1 out.csv").says("it has not run");
                 });
+    }
+
+    @Tag("thorough")
+    @Test
+    void aProviderThatIsDownStopsATableAndTheSameCommandGoesOnLater() {
+        terminal.ok("{ echo text; for n in $(seq 20); do invoice $n; done; } >t.csv");
+        var working = provider.model;
+        provider.model = _ -> "FAIL 502 no backend";
+        terminal.exitsWith(1, "extract t.csv >out.csv").says("fails all calls, with the status 502: no backend");
+
+        provider.model = working;
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> terminal.ok("extract t.csv >out.csv").says("is complete"));
     }
 
     /** A command whose time is over leaves its table as a killed one does: some parts run, and the others have no task. */

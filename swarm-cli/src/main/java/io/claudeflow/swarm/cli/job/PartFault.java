@@ -45,13 +45,14 @@ final class PartFault {
     }
 
     /**
-     * A wrong address, a spent quota and the swarm's own budget let the last items fail alike. The message of a damaged document names that document.
+     * A wrong address, a spent quota and the swarm's own budget let the last items fail alike, and a provider that is down cancels them alike. The
+     * message of a damaged document names that document.
      */
     static Optional<PartSummary.Stop> of(List<JsonNode> runs) {
         var items = runs.stream().filter(run -> !run.has("duplicateOf")).toList();
         var last = items.subList(Math.max(0, items.size() - LAST_ITEMS), items.size());
         boolean alike = last.size() >= LEAST_ITEMS
-                && last.stream().allMatch(run -> run.path("phase").asText().equals("Failed") && !namesItsDocument(run))
+                && last.stream().allMatch(run -> run.path("phase").asText().matches("Failed|Cancelled") && !namesItsDocument(run))
                 && last.stream()
                         .map(run -> run.path("message").asText().replaceAll("\\S*[0-9]\\S*", ""))
                         .distinct()

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.documents.DocumentMemory;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
+import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests of one attempt to the model gateway. Blocks. */
@@ -24,6 +25,7 @@ record StepModel(Gateway gateway, ContextCalls agent, GatewayRun run, ProviderGu
     private Model.Answer ask(ModelApi api, String body, Document.@Nullable Attachment attachment) {
         var answer = call(GatewayProtocol.MODELS + api.path(), body, attachment);
         output.keyRefused(Replies.refusesKey(answer));
+        output.providerDown(Replies.refusal(answer).filter(ProviderQuirks.Refusal.DOWN::equals).isPresent());
         return answer;
     }
 

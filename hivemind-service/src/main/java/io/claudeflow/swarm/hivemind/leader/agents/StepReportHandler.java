@@ -13,6 +13,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Verdict;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Checkpoint;
 import io.claudeflow.swarm.mesh.agent.v1.HandBack;
@@ -144,9 +145,21 @@ public final class StepReportHandler {
                         bounded(result.getMessage()),
                         digests.of(AgentFrames.key(step), said, ReportedOutput.of(result)),
                         ReportedOutput.of(result)),
-                now, written -> verdict(agent, step, written));
+                now, written -> {
+                    verdict(agent, step, written);
+                    stopIfProviderIsDown(result, written);
+                });
         if (ending == LedgerCommand.Ending.SUCCEEDED) {
             dispatch.succeeding(AgentFrames.key(step), agent);
+        }
+    }
+
+    /** Thousands of items would take minutes to fail one by one. Only an item ends without an answer for this cause; any other step is retried. */
+    private void stopIfProviderIsDown(StepResult result, LedgerResult written) {
+        if (result.getOutcome() == Outcome.NO_ANSWER && result.getOutput().getProviderDown()
+                && written instanceof Verdict(var kind) && kind == Verdict.Kind.STORED) {
+            log.note(new LedgerCommand.Cancel(result.getStep().getTaskUid(), bounded(result.getMessage()),
+                    Task.TerminationRequest.Kind.SUBTASK_FAILED));
         }
     }
 

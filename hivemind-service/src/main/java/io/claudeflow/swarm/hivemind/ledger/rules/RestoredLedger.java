@@ -71,7 +71,8 @@ public final class RestoredLedger {
                 commands.add(new LedgerCommand.Update(task.uid(), task.about().generation() + 1, true,
                         task.spec().priority()));
             } else if (!drained || voted(task) || PendingOutcome.of(task) != null) {
-                commands.add(new LedgerCommand.Cancel(task.uid(), REASON + ", and the task may have run since", true));
+                commands.add(new LedgerCommand.Cancel(task.uid(), REASON + ", and the task may have run since",
+                        Task.TerminationRequest.Kind.RESTORED));
             }
         }
         var tasks = saved.tasks().stream().map(Task::uid).collect(Collectors.toSet());

@@ -237,14 +237,19 @@ final class TaskRules {
 
     LedgerResult cancel(LedgerCommand.Cancel cancel) {
         var task = state.task(cancel.taskUid());
-        var request = new TerminationRequest(
-                cancel.byRestore() ? TerminationRequest.Kind.RESTORED : TerminationRequest.Kind.CANCEL,
-                cancel.reason());
+        var request = new TerminationRequest(cancel.kind(), cancel.reason());
         if (task != null && !task.terminal() && task.termination() == null
+                && (cancel.kind() != TerminationRequest.Kind.SUBTASK_FAILED || failsWithItsItems(task))
                 && (PendingOutcome.of(task) == null || RestoredLedger.cancels(task, request))) {
             attempts.end(task, request);
         }
         return new Done(state.seq());
+    }
+
+    /** Other subtasks may need no model, or one of another provider. */
+    private static boolean failsWithItsItems(Task task) {
+        var subtasks = task.spec().workflow().subtasks();
+        return subtasks.size() == 1 && !subtasks.getFirst().optional();
     }
 
     LedgerResult sweep(LedgerCommand.Sweep sweep) {

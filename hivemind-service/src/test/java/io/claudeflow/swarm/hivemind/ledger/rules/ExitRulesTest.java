@@ -8,6 +8,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -117,7 +118,8 @@ class ExitRulesTest {
     @CsvSource({"any words, true", "the swarm was restored from a backup, false"})
     void aRestoreStopsItByItsFlagOrByTheReleasedSentence(String reason, boolean byRestore) {
         run("", Ending.SUCCEEDED);
-        ledger.apply(new LedgerCommand.Cancel("t", reason, byRestore));
+        ledger.apply(new LedgerCommand.Cancel("t", reason,
+                byRestore ? Task.TerminationRequest.Kind.RESTORED : Task.TerminationRequest.Kind.CANCEL));
         assertEquals(TaskPhase.FAILED, outcome().phase());
     }
 }

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -249,6 +250,19 @@ class WorkflowTest {
         done("sub/e", "");
         assertEquals(TaskPhase.FAILED, ledger.task("t").phase());
         assertEquals(0, step("").begun(), "the task's own script does not run");
+    }
+
+    @Test
+    void aProviderThatIsDownEndsAListOfItemsButNotAGraph() {
+        var stop = new LedgerCommand.Cancel("t", "the provider is down", Task.TerminationRequest.Kind.SUBTASK_FAILED);
+        submit("", false, sub("a").each(List.of("1", "2", "3")));
+        ledger.apply(stop);
+        assertEquals(TaskPhase.FAILED, ledger.task("t").phase());
+        assertEquals("the provider is down", Objects.requireNonNull(outcome()).message());
+
+        submit("graph", "", false, Strategy.PARALLEL, sub("a").each(List.of("1", "2")), sub("b"));
+        ledger.apply(new LedgerCommand.Cancel("graph", stop.reason(), stop.kind()));
+        assertEquals(TaskPhase.PENDING, ledger.task("graph").phase());
     }
 
     @Test
