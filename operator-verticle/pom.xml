@@ -10,6 +10,7 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.javaoperatorsdk</groupId><artifactId>operator-framework-core</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>

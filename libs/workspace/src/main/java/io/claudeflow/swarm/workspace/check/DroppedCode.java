@@ -88,6 +88,13 @@ public final class DroppedCode {
                 .or(() -> found.files.stream().flatMap(file -> found.truncation(file).stream()).findFirst());
     }
 
+    /** The reason to distrust the patch of a prompt without candidates, which has no verdict and no review, as a sentence. */
+    public static Optional<String> withoutReview(Changes patch, String prompt, Map<String, String> parameters)
+            throws IOException {
+        return in(patch, prompt + "\n" + parameters.values())
+                .map(loss -> "The patch " + loss + ", and no review has agreed to that.");
+    }
+
     private void add(ChangedFile file) {
         files.add(file);
         file.added().stream().filter(file.syntax()::isCode).forEach(line -> {

@@ -15,6 +15,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
+import io.claudeflow.swarm.workspace.check.DroppedCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,11 +109,11 @@ final class Delivery {
         if (changes.isEmpty()) {
             return noChanges();
         }
-        var proof = task.getStatus().proof();
-        if (proof != null && Proof.distrusts(proof.reason(), proof.review()) && !hasConsent()) {
+        var distrust = hasConsent() ? Optional.<String>empty() : distrust(changes);
+        if (distrust.isPresent()) {
             var name = task.getMetadata().getName() + " -n " + task.getMetadata().getNamespace();
             return new Deliveries.Outcome.Stopped(ConditionCatalog.PATCH_DISTRUSTED,
-                    "the swarm distrusts the patch. " + proof.message() + " To read it: swarm task diff " + name
+                    "the swarm distrusts the patch. " + distrust.get() + " To read it: swarm task diff " + name
                             + "; to deliver it all the same: swarm task retry " + name + " --yes");
         }
         var ciFile = Boolean.TRUE.equals(pullRequestSpec.allowCiChanges())
@@ -128,6 +129,21 @@ final class Delivery {
                 : new FurtherCommit(task, forge, number, branch).deliver(
                         commit(stored.baseCommit(), changes, Branches.Placement.ON_TIP, ""),
                         warnings -> Description.of(warned(warnings), evidence()));
+    }
+
+    /** The reason why the patch needs the yes of a person. A script does only what its author has written. */
+    private Optional<String> distrust(List<Path> archives) throws IOException {
+        var spec = task.getSpec();
+        var proof = task.getStatus().proof();
+        if (proof != null) {
+            return Proof.distrusts(proof.reason(), proof.review())
+                    ? Optional.of(String.valueOf(proof.message()))
+                    : Optional.empty();
+        }
+        return spec.executor() == SwarmTaskSpec.Executor.LLM && task.getStatus().decision() == null
+                ? DroppedCode.withoutReview(StoredChanges.read(archives), Objects.toString(spec.task(), ""),
+                        spec.parameters())
+                : Optional.empty();
     }
 
     /** The consent names the time of the work, so it cannot be given in advance, and does not cover the patch of a later retry. */

@@ -7,6 +7,8 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
+import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +50,15 @@ record StoredChanges(MemoryGateway memory, SwarmTask task) {
             throw new FileNotFoundException("the patch is no longer in the shared memory; submit the task again");
         }
         return files;
+    }
+
+    /** The changes of all archives together. The archives have to stay while the changes are in use. */
+    static Changes read(List<Path> archives) throws IOException {
+        var changes = new Changes();
+        for (var archive : archives) {
+            var _ = changes.add(Changes.of(ZipFiles.read(archive)));
+        }
+        return changes;
     }
 
     /** The first file that the archives change, and that passes the test. */

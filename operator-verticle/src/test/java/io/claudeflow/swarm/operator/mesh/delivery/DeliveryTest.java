@@ -189,6 +189,16 @@ class DeliveryTest extends DeliveryFixture {
     }
 
     @Test
+    void aPromptWithoutCandidatesDeliversNoDroppedCode() {
+        memory.archives.clear();
+        store("task", plain("a/cart.py", "def total():\n    return 1\n"), plain("b/cart.py", "# ... the rest stays\n"));
+
+        assertStopped(ConditionCatalog.PATCH_DISTRUSTED, "no review has agreed",
+                deliver(task("executor: llm, task: Fix the cart")));
+        assertNothingDelivered();
+    }
+
+    @Test
     void aRepeatedDeliveryChangesNothing() {
         var first = deliver(task(""));
 

@@ -40,9 +40,8 @@ public record Distrust(List<String> reasons) {
     /** A prompt without candidates has no verdict and no review, but its model can drop code too. A script does only what its author has written. */
     static Distrust withoutVerdict(KubeObject task, Changes patch) throws IOException {
         return task.text("spec.executor").equals("llm")
-                ? DroppedCode.in(patch, task.text("spec.task") + "\n" + task.map("spec.parameters").values())
-                        .map(loss -> new Distrust(List.of("The patch " + loss + ", and no review has agreed to that.")))
-                        .orElse(NONE)
+                ? new Distrust(
+                        DroppedCode.withoutReview(patch, task.text("spec.task"), task.map("spec.parameters")).stream().toList())
                 : NONE;
     }
 
