@@ -5,10 +5,8 @@ import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.time.AwakeClock;
-import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
-import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.gateway.Prices;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
@@ -23,10 +21,8 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerResponse;
 import java.math.BigDecimal;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
@@ -108,13 +104,7 @@ final class ModelCall {
 
     /** Sends the answer or an error to the client, and then completes with true. Completes with false if the next provider has to answer instead. */
     Future<Boolean> run() {
-        var operation = request.embeds() ? "embeddings" : "chat";
-        var span = parts.tracer()
-                .start(operation + " " + request.model(), caller.trace(),
-                        Map.of("gen_ai.operation.name", operation, "gen_ai.request.model", request.model(),
-                                "gen_ai.provider.name",
-                                request.api() == ModelApi.MESSAGES ? "anthropic" : "openai", "swarm.agent",
-                                caller.agent()));
+        var telemetry = new CallTelemetry(parts, caller, request);
         attempt(Duration.ZERO);
         long ticks = AlignedTimers.every(parts.vertx(), TICK_MILLIS, () -> {
             resendAfterSleep();
@@ -127,7 +117,7 @@ final class ModelCall {
             if (ended.failed()) {
                 fail(ended.cause());
             }
-            report(span,
+            telemetry.end(admitted.task(), usage,
                     outageStatus.orElse(ended.succeeded() || response.ended()
                             ? response.getStatusCode()
                             : caller.gone() ? CLIENT_LEFT : 502));
@@ -311,7 +301,7 @@ final class ModelCall {
                 done.fail(cause);
             } else if (caller.gone()) {
                 done.fail(GatewayCaller.left());
-            } else if (isUntrusted(cause)) {
+            } else if (Provider.isUntrusted(cause)) {
                 giveUp(provider.unreachable(cause));
             } else if ((slept || queued || !endsInOutage(upstream != null, provider.unreachable(cause)))
                     && (timedOut || !tryScheduleRetry(RetryRule.NO_RESPONSE, MultiMap.caseInsensitiveMultiMap(), ""))
@@ -319,11 +309,6 @@ final class ModelCall {
                 done.fail(new SwarmException(GatewayProtocol.UPSTREAM_FAILED, provider.unreachable(cause)));
             }
         });
-    }
-
-    /** Whether the provider's certificate was refused, which no retry changes. */
-    private static boolean isUntrusted(@Nullable Throwable cause) {
-        return cause != null && (cause instanceof CertificateException || isUntrusted(cause.getCause()));
     }
 
     /** Records a failure of the provider, and ends the call if the provider is down. The swarm's own model may take minutes to start. */
@@ -404,25 +389,6 @@ final class ModelCall {
             var _ = caller.request().connection().close();
         } else if (!caller.gone()) {
             GatewayProtocol.error(cause).send(caller.request());
-        }
-    }
-
-    private void report(Span span, int status) {
-        parts.metrics().modelCalled(request.model(), status, usage, System.nanoTime() - startNanos);
-        caller.audit(LOG, request.sha256())
-                .addKeyValue("task", admitted.task())
-                .addKeyValue("model", request.model())
-                .addKeyValue("status", status)
-                .addKeyValue("inputTokens", usage.input())
-                .addKeyValue("outputTokens", usage.output())
-                .log("model called");
-        span.set("gen_ai.usage.input_tokens", usage.input());
-        span.set("gen_ai.usage.cache_read.input_tokens", usage.cached());
-        span.set("gen_ai.usage.output_tokens", usage.output());
-        if (status / 100 == 2) {
-            span.end();
-        } else {
-            span.fail("status " + status);
         }
     }
 }

@@ -19,6 +19,8 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.PemTrustOptions;
+import org.jspecify.annotations.Nullable;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -207,5 +209,10 @@ final class Provider {
                                         ? ""
                                         : body.toJsonObject().getJsonObject("error").getString("message"))))
                 .otherwise("Waiting for the pod of the local model (component=llm)");
+    }
+
+    /** Whether the provider's certificate was refused, which no retry changes. */
+    static boolean isUntrusted(@Nullable Throwable cause) {
+        return cause != null && (cause instanceof CertificateException || isUntrusted(cause.getCause()));
     }
 }
