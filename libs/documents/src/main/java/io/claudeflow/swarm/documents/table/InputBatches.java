@@ -47,8 +47,7 @@ public final class InputBatches {
             start = in.readNBytes(HEAD_SIZE);
         }
         long size = Files.size(file);
-        // A file may begin with more ASCII than the detector looks at, and its rest is then most likely UTF-8.
-        var charset = Encodings.of(file, size > Encodings.EXAMINED_BYTES ? "UTF-8" : null);
+        var charset = Encodings.of(file);
         var head = new String(start, charset);
         if (InputTable.isWorkbook(start, sheet) || size <= HEAD_SIZE || size <= MAX_FENCED_BYTES && isFenced(head)) {
             InputTable.require(size <= MAX_WORKBOOK_BYTES,
