@@ -112,7 +112,7 @@ final class DateSearch {
         for (var pattern : List.of(DAY_AND_NAME, NAME_AND_DAY, YEAR_AND_NAME)) {
             scan(pattern, section, date -> {
                 var year = date.group("year");
-                if (year != null && !taken.get(date.start())) {
+                if (year != null && !taken.get(date.start()) && !isBetweenTwoDates(date, section)) {
                     offerComplete(named(date, years(year), mayBeWanted(year, date.group("day"))), false, section, date, taken);
                 }
             });
@@ -153,6 +153,18 @@ final class DateSearch {
                 }
             });
         }
+    }
+
+    /** A card statement has the days of a purchase and of its booking side by side. In "Dec 23 Dec 24", there is no date 23 Dec 24. */
+    private static boolean isBetweenTwoDates(Matcher date, Section section) {
+        if (date.group("year").length() == YEAR_DIGITS || date.start() != date.start("day")) {
+            return false;
+        }
+        var before = section.text.substring(startOfWordBefore(section.text, date.start()), date.start());
+        var months = MonthNames.of(date.group("name"), false);
+        return MonthNames.of(before.replaceFirst("\\.? $", ""), false)
+                .stream()
+                .anyMatch(month -> months.contains(month) || months.contains(month % MONTHS + 1));
     }
 
     private boolean fitsPeriod(LocalDate day) {
