@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert;
 
+import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.BufferedInputStream;
@@ -23,6 +24,7 @@ import org.apache.james.mime4j.dom.SingleBody;
 import org.apache.james.mime4j.dom.field.ContentTypeField;
 import org.apache.james.mime4j.io.BufferedLineReaderInputStream;
 import org.apache.james.mime4j.message.DefaultMessageBuilder;
+import org.apache.james.mime4j.stream.Event;
 import org.apache.james.mime4j.stream.MimeConfig;
 import org.apache.james.mime4j.util.ByteArrayBuffer;
 import org.apache.james.mime4j.util.MimeUtil;
@@ -30,6 +32,8 @@ import org.apache.james.mime4j.util.MimeUtil;
 /** Writes a mail with its headers and the mails that it forwards, with Mime4j. Tika would ignore its encoding and its time zone. */
 final class MailText {
     private static final List<String> HEADERS = List.of("From", "To", "Cc", "Bcc", "Date", "Subject");
+    private static final String INCOMPLETE = Gaps
+            .certain("the end of the mail is missing, so a part of its text or of its attachments may be lost");
 
     private static final Pattern ESCAPED_LINE = Pattern.compile(">+From ");
     private static final Pattern MAILBOX_SEPARATOR = Pattern.compile("(?md)^From \\S+ [^\n]{0,40}\\d:\\d\\d.*\n");
@@ -62,6 +66,20 @@ final class MailText {
                 .setMaxContentLen(-1)
                 .setMalformedHeaderStartsBody(false)
                 .build());
+        builder.setDecodeMonitor(new DecodeMonitor() {
+            @Override
+            public boolean warn(String error, String reaction) {
+                if (error.contains(Event.MIME_BODY_PREMATURE_END.toString())) {
+                    warnings.accept(INCOMPLETE);
+                }
+                return false;
+            }
+
+            @Override
+            public boolean isListening() {
+                return true;
+            }
+        });
         var text = new MailText(skipped, attachments, warnings);
         text.message(builder.parseMessage(bytes));
         if (text.bodies == 0 && text.out.length() > 0) {

@@ -56,6 +56,9 @@ final class OfficeXml {
         } else if (mediaSubtype.equals("vnd.ms-excel")) {
             BinarySheets.check(file, warnings);
             BinarySheets.restoreDigits(file);
+        } else if (mediaSubtype.startsWith("vnd.ms-excel.sheet.binary")) {
+            findings.accept(Gaps.certain(
+                    "the model got the numbers of this .xlsb file only as their cells show them, which may be rounded; save it as .xlsx"));
         } else if (isRewrittenArchive(mediaSubtype)) {
             try (var zip = FileSystems.newFileSystem(file)) {
                 rewriteParts(zip.getPath("/"), mediaSubtype, findings);

@@ -74,6 +74,10 @@ public sealed interface CellValue {
             return formatHas(DATE_OR_TIME);
         }
 
+        boolean isTimeWithoutDay() {
+            return isDateOrTime() && !formatHas(DAY);
+        }
+
         boolean isPercentage() {
             return formatHas(PERCENT);
         }

@@ -42,7 +42,9 @@ public final class ExactDigits {
                 return shown;
             }
             if (isRounded(exact, digits) || isRounded(exact, asDecimal)) {
-                return shown.substring(0, number.start()) + exact.toPlainString() + shown.substring(number.end());
+                // The dash of a price such as 1,235.- stands for the cents.
+                return shown.substring(0, number.start()) + exact.toPlainString()
+                        + shown.substring(number.end()).replaceFirst("^[.,][-–—]+", "");
             }
         }
         return plain;

@@ -31,12 +31,14 @@ public final class ExactFormats extends DataFormatter {
                 : ExactDigits.restore(shown, value, number.isPercentage());
     }
 
-    /** Returns the text of a cell with a number, if that differs from what Excel shows. */
+    /** Returns the text of a cell with a number, if that differs from what Excel shows, or is a time, which Tika would write as a day in 1900. */
     public Optional<String> restored(Cell cell) {
         var style = cell.getCellStyle();
         double value = cell.getNumericCellValue();
+        boolean time = style.getDataFormatString() != null
+                && new CellValue.Numeric(value, style.getDataFormatString()).isTimeWithoutDay();
         return Optional.of(formatRawCellContents(value, style.getDataFormat(), style.getDataFormatString()))
-                .filter(text -> !text
+                .filter(text -> time || !text
                         .equals(formats.formatRawCellContents(value, style.getDataFormat(), style.getDataFormatString())));
     }
 }
