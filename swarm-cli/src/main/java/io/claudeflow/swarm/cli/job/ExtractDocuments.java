@@ -45,6 +45,7 @@ public final class ExtractDocuments implements Closeable {
     private static final long MAX_UNPACKED_BYTES = 1L << 30;
     private static final int MAX_PACKING = 100;
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\.(.+)\\.icloud");
     private static final String HIDDEN = "hidden and system files";
 
     private final Path directory;
@@ -166,7 +167,8 @@ public final class ExtractDocuments implements Closeable {
             folders.add(folder.toRealPath());
         }
         try (var entries = Files.list(folder)) {
-            for (var path : entries.sorted().toList()) {
+            for (var entry : entries.sorted().toList()) {
+                var path = withoutPlaceholder(entry);
                 var name = (folderName.isEmpty() ? "" : folderName + "/") + path.getFileName();
                 boolean isFolder = Files.isDirectory(path);
                 if (!wanted.test(path) && !(isFolder && depth > 1)) {
@@ -183,6 +185,8 @@ public final class ExtractDocuments implements Closeable {
                     leaveOut("files with credentials", name);
                 } else if (ignore.namesAnyOf(path)) {
                     leaveOut("files that a .swarmignore names", name);
+                } else if (!path.equals(entry)) {
+                    putUnread(name, "is only in iCloud; download it, or list it in a .swarmignore");
                 } else if (Files.isSymbolicLink(path)) {
                     links.put(name, path);
                 } else {
@@ -191,6 +195,14 @@ public final class ExtractDocuments implements Closeable {
             }
         }
         return found;
+    }
+
+    /** Up to macOS 13, a hidden file such as .a.pdf.icloud stands for a document that has not been downloaded. Returns that document's path. */
+    private static Path withoutPlaceholder(Path entry) {
+        var placeholder = PLACEHOLDER.matcher(String.valueOf(entry.getFileName()));
+        return placeholder.matches() && !Files.exists(entry.resolveSibling(placeholder.group(1)))
+                ? entry.resolveSibling(placeholder.group(1))
+                : entry;
     }
 
     private static SwarmIgnore ignoreRules(Path folder) throws IOException {

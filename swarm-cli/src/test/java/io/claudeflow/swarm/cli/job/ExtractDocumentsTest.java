@@ -109,6 +109,14 @@ class ExtractDocumentsTest {
     }
 
     @Test
+    void aDocumentThatIsOnlyInTheCloudIsAnItemThatFails() throws IOException {
+        write("here/.a.pdf.icloud", "bplist00");
+
+        assertEquals(List.of("a.pdf"), items("*.pdf"));
+        assertLinesMatch(List.of("a.pdf is only in iCloud.*"), failures);
+    }
+
+    @Test
     void anEmptyOutputIsNoDamagedDocument() throws IOException {
         output = write("here/out.xlsx", "");
         assertEquals(List.of(), items("."));
