@@ -16,15 +16,19 @@ public enum SearchedFile {
 
     private static final Pattern PERSONAL = Pattern.compile(
             "(?s)(.*/)?(\\.(npmrc|pypirc|netrc|git-credentials|pgpass|aws/credentials)|id_(rsa|dsa|ecdsa|ed25519))");
-    private static final String FORMATS = "ya?ml|json|toml|ini|cfg|cnf|conf|config|properties|xml|plist|tfvars|tfstate";
+    private static final String FORMATS = "ya?ml|json[c5]?|toml|ini|cfg|cnf|conf|(xc)?config|properties|xml|plist|tfvars|tfstate";
     private static final Pattern CREDENTIALS_NAME = Pattern.compile("(?i).*\\.(pem|key|p8|tfvars|secrets?|token)"
-            + "|[._](htpasswd|netrc|my\\.cnf|s3cfg|boto|dockercfg|flaskenv)|env\\.(local|prod|production|staging)|id_[^.]+"
+            + "|[._](htpasswd|netrc|my\\.cnf|s3cfg|boto|dockercfg|flaskenv)|env\\.(local|prod|production|staging|txt)|id_[^.]+"
+            + "|\\.?vault[_-]pass(\\.txt)?|.*(credentials|accessKeys)\\.csv"
             + "|(.*[._-])?(secrets?|credentials?|creds|passwords?|token|(api)?key|rsa|ed25519|kubeconfig)(\\.txt)?"
             + "|(.*[._-])?(secrets?|credentials?|creds)([._-].*)?\\.(" + FORMATS + ")");
     private static final Pattern SETTINGS_NAME = Pattern
-            .compile("(?i).*\\.(" + FORMATS + "|env([._-].*)?)(\\.(bak|backup|old|orig|local))?|config|\\.\\w+rc|Dockerfile.*");
+            .compile("(?i).*\\.(" + FORMATS + "|service|http|env([._-].*)?)(\\.(bak|backup|old|orig|local))?|config|\\.\\w+rc|Dockerfile.*");
     private static final Pattern CODE_NAME = Pattern.compile(
-            "(?i)(.*[._-])?(settings|config|secrets?|credentials?|env(ironment)?|prod(uction)?)([._-].*)?\\.(py|[cm]?[jt]s|php|rb|exs|sh)|.*\\.tf");
+            "(?i)(.*[._-])?(settings|config|secrets?|credentials?|env(ironment)?|prod(uction)?)([._-].*)?\\.(py|[cm]?[jt]s|php|rb|exs|go)|.*\\.(tf|hcl|sh)");
+    /** Django, Laravel, Phoenix and Rails have a file for each environment or topic in such a folder. */
+    private static final Pattern CODE_IN_FOLDER = Pattern
+            .compile("(?s)(.*/)?(settings/[^/]+\\.py|config/((environments|initializers)/)?[^/]+\\.([cm]?[jt]s|php|rb|exs))");
     /** Translations have texts with names such as {@code password}, and the values of fixtures have to stay readable for work on their tests. */
     private static final Pattern WITHOUT_SETTINGS = Pattern.compile(
             "(?is)(.*/)?((fixtures?|__fixtures__|testdata|__snapshots__|locales?|i18n|l10n|lang|translations|node_modules)/.*"
@@ -36,7 +40,9 @@ public enum SearchedFile {
         if (isPersonal(path) || CredentialFiles.matches(Path.of(path)) || CREDENTIALS_NAME.matcher(name).matches()) {
             return Optional.of(CREDENTIALS);
         }
-        var kind = SETTINGS_NAME.matcher(name).matches() ? SETTINGS : CODE_NAME.matcher(name).matches() ? CODE : null;
+        var kind = SETTINGS_NAME.matcher(name).matches()
+                ? SETTINGS
+                : CODE_NAME.matcher(name).matches() || CODE_IN_FOLDER.matcher(path).matches() ? CODE : null;
         return Optional.ofNullable(kind).filter(_ -> !WITHOUT_SETTINGS.matcher(path).matches());
     }
 

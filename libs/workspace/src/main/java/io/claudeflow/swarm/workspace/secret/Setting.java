@@ -4,9 +4,12 @@ import io.claudeflow.swarm.kit.text.LikelySecrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A setting whose value is a secret.
@@ -20,20 +23,42 @@ public record Setting(String value, String text) {
     private static final List<String> HINTS = List.of("pass", "pw", "secret", "token", "auth", "key");
     /** The name of an assignment, of a variable as Kubernetes and NuGet list it, of an element of XML, and of a constant of PHP. */
     private static final Pattern NAMED = Pattern.compile(NAME
-            + "(?:[\"']?]?\\h*+(?:=>|:=|[=:](?!=|//))|[\"']?,?\\s++\"?value\"?\\h*+[=:]|>(?=[^<\\s]{1,500}+</)|(?<=define\\(\\h?[\"']\\w{1,100})[\"'],)\\h*+");
+            + "(?:[\"']?]?\\h*+(?:=>|:=|[=:](?!=|//))|[\"']?,?\\s++\"?value\"?\\h*+[=:]|\"?>(?=[^<\\s]{1,500}+</)|</key>\\s*+<string>|(?<=define\\(\\h?[\"']\\w{1,100})[\"'],)\\h*+");
     private static final Pattern NAMED_IN_NETRC = Pattern.compile("\\b(password)\\s++");
-    private static final Pattern QUOTED = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.){0,200}+)\"|'([^']*+)'");
-    private static final Pattern REST_OF_LINE = Pattern.compile("(?m)(.*?)(?:\\h+#.*|\\h*)$");
-    private static final Pattern WORD = Pattern.compile("([^\\s;&,\"'<}]*+)");
-    private static final Pattern LINE_START = Pattern.compile("(?m)^\\uFEFF?\\h*(?:export |- )?\\z");
+    /**
+     * What may stand between a name and its value: an anchor or a tag of YAML, a type of Python, the variable whose default the value is, or the way to
+     * the first element of a list or to the next line. A word without a digit in those two places is rather an option than a secret.
+     */
+    private static final Pattern BEFORE_VALUE = Pattern.compile("(?m)(?:&[\\w-]++|!!str|(?:Secret)?[Ss]tr =|process\\.env\\.\\w++ (?:\\|\\||\\?\\?))\\h++"
+            + "|[\\w.]++\\(\\s*+[\"']\\w++[\"'],\\s*+(?:default=)?|\\[\\s*+(?=[\"'][^\\s\"']*\\d)|\\R\\h++(?:- )?(?=[^\\s:=]*\\d[^\\s:]*+\\h*+$)");
+    /** A value in quotes, or a block of YAML that has one word on each line. */
+    private static final List<Pattern> DELIMITED = Stream
+            .of("(?s)(\"{3}|'{3})\\s*+(?<value>.{0,4000}?)\\s*+\\1", "\"(?<value>(?:[^\"\\\\]++|\\\\.){0,200}+)\"",
+                    "'(?<value>(?:[^']++|''){0,200}+)'", "`(?<value>[^`\\s]*+)`",
+                    "(?m)[|>][+-]?\\h*+\\R(\\h++)(?<value>\\S++(?:\\R\\1\\S++){0,200}+)(?<!:)\\h*+$")
+            .map(Pattern::compile)
+            .toList();
+    private static final Pattern REST_OF_LINE = Pattern.compile("(?m)(?<value>.*?)(?:\\h+(?:[#;]|\\w+=).*|\\h*)$");
+    private static final Pattern WORD = Pattern.compile("(?<value>[^\\s;&,\"'<}]*+)");
+    /** The secret is what follows a scheme of HTTP, or the default of a variable. */
+    private static final Pattern WRAPPED = Pattern.compile("^(?:Bearer|Basic) (.*)|^\\$\\{[A-Z\\d_]++:-?+(?![?+])(.+?)}?$");
+    private static final Pattern LINE_START = Pattern.compile("(?:\\A|\\n)\\uFEFF?\\h*(?:export |- )?\\z");
     private static final int MAX_INDENT = 80;
+    /** Only a digit tells such a value from the next word of a sentence. */
+    private static final String AFTER_SPACE = "[\"']?+(?![=:-])(?=[^\\s\"']*\\d)([^\\s\"']{6,500}+)";
 
-    /** Private keys, passwords in addresses, and the tokens of well-known services, which need no name to be recognised. */
+    /** Private keys, passwords in addresses, the tokens of well-known services, and secrets that only a space separates from their name. */
     private static final List<Pattern> UNNAMED = List.of(
             Pattern.compile("PRIVATE KEY(?: BLOCK)?-----(?:\\s|\\\\n)++([^\"']{1,20000}?)(?:\\s|\\\\n)*+-----END"),
             Pattern.compile("://[^/\\s:@\"']{0,200}+:([^/\\s\"']{1,500})@"),
             Pattern.compile("://([^/\\s:@\"']{20,500}+)@"),
-            Pattern.compile("(?<![\\w-])(" + LikelySecrets.KNOWN_TOKEN + ")"));
+            Pattern.compile("(?<![\\w-])(" + LikelySecrets.KNOWN_TOKEN + ")"),
+            Pattern.compile(":([^\\s:\"']{1,200})@(?:tcp|unix)\\("),
+            Pattern.compile("AKIA[A-Z0-9]{16},([^\\s,]++)"),
+            Pattern.compile("--[a-z-]{0,30}(?:password|requirepass|token|secret|api-key)(?:[\"'],)?\\h++" + AFTER_SPACE),
+            Pattern.compile("(?m)^\\h*+(?:ENV \\w*(?:PASSWORD|TOKEN|SECRET|API_KEY)|requirepass|masterauth|(?:[\\w.]*\\.)?password)\\h++"
+                    + AFTER_SPACE));
+    private static final Pattern SECRET_MANIFEST = Pattern.compile("(?m)^kind: Secret$");
     private static final Pattern PGPASS = Pattern.compile("(?m)^(?:[^:#\\n]*+:){4}(.+)$");
     private static final Pattern HTPASSWD = Pattern.compile("(?m)^[^:#\\n]++:(.+)$");
     private static final Pattern ONLY_WORD = Pattern.compile("\\A\\s*+(?!\\w+://)([^\\s=]{8,4096}+={0,2})\\s*+\\z");
@@ -41,25 +66,34 @@ public record Setting(String value, String text) {
     /** These patterns match names in lower case whose words are joined by underscores. */
     private static final Pattern SECRET_NAME = Pattern.compile(
             "(?!.*(existing|pull|page|next|public|publishable)_).*(passw(or)?d|passphrase|secret|token|(^|_)(pass|pwd|pw|auth|authorization)"
-                    + "|(api|access|account|app|client|encryption|license|master|private|secret|signing)_?key(_base|_data|_id)?)(_?\\d+)?");
+                    + "|api_?keys|(api|access|account|app|client|encryption|license|master|private|secret|signing)_?key(_base|_data|_id)?)(_?\\d+)?");
     private static final Pattern SECRET_NAME_OF_CREDENTIALS = Pattern.compile(
-            "(?!.*(public|publishable)_|.*_(ur[il]|path|file|dir|name|id|host|ttl|type|mode|header|length|prefix|algorithm|expir[a-z]*|in|seconds|minutes|days)$)"
-                    + "(.*_)?([a-z]*(password|secret|token)|passwd|key|salt|credentials?|pin)(_.*)?|.*webhook.*");
+            "(?!.*(public|publishable)_|.*_(ur[il]|path|file|dir|name|id|host|ttl|type|mode|header|length|prefix|algorithm|expir[a-z]*|in|seconds|minutes|days"
+                    + "|limit|min|max|lifetime|timeout|issuer|audience|region)$)"
+                    + "(.*_)?([a-z]*(passwor[dt]|secret|token|(?<!by|com)pass)|passwd|pwd?|pat|key|salt|credentials?|pin)(_.*)?|.*webhook.*");
     private static final Pattern PASSWORD_NAME = Pattern.compile(".*(pass|pwd).*");
     private static final Pattern WORD_BORDER = Pattern.compile("[.-]|(?<=[a-z])(?=[A-Z])");
+    private static final int MIN_LENGTH = 8;
+    /** A constant such as {@code CACHE_KEY} has such a value. */
+    private static final Pattern NAME_OF_CODE = Pattern.compile("[a-z]++(?:[_.:-][a-z]++|[A-Z][a-z]{2,}+){0,5}+");
     /** A run of letters and digits that no person has chosen. */
     private static final Pattern RANDOM = Pattern
             .compile("(?<![A-Za-z0-9])(?=[A-Za-z]*+\\d++[A-Za-z]++\\d)[A-Za-z0-9]{20,}+");
+    private static final String VERSION = "[\\^~<>=!v ]*\\d+(\\.[\\dx*]+)+([.-]?(a|b|rc|alpha|beta|dev|post)[.\\d]*)?";
     /** A usual default, a placeholder, a reference to a value that is elsewhere, a file name, a path, a version, or the beginning of a structure. */
     private static final Pattern HARMLESS = Pattern.compile(
             "(?s)(?i:postgres|mysql|redis|root|admin|guest|user|pass|password|secret|token|example|change[_-]?me|read|write|inherit|string|required|optional"
-                    + "|(en|dis)abled|basic|bearer|x+|your[_ -].*)|\\*+|\\$[{(].*|\\$[A-Z_][A-Z_\\d]*|[#%]?\\{.*|%.*[%)]s?|<.*>|\\[.*|@.*@|![a-zA-Z]+ .*|[*&][a-z_-]+"
-                    + "|[a-z_/-]+\\.[a-z]{2,4}|(~|\\.{1,2})?/[a-z\\d_./-]*|[\\^~<>=v]*\\d+(\\.[\\dx*]+)+|https?://[a-z\\d.:-]+(/[a-z/._-]*)?|[\\w.]+[(\\[].*[)\\]]");
+                    + "|(en|dis)abled|basic|bearer|x+|your[_ -].*)|\\*+|\\$[{(].*|\\$[A-Z_][A-Z_\\d]*|\\$[A-Z_]+/.*|(\\$[a-zA-Z_]+|\\$\\d){2,9}|[#%{]\\{.*|[{\\[]([\\w.]*|.*[]}\\s\"',:].*)|%.*[%)]s?|<.*>|@.*@|![a-zA-Z]+ .*|[*&][a-z_-]+"
+                    + "|([A-Z]+_)+(KEY|TOKEN|SECRET|PASSWORD)|\\$([a-z]+_)*(key|token|secret|password)|[\\w./-]+\\.(json|pem|key|p12|md|html)"
+                    + "|" + VERSION + "([,| ][\\^~<>=!|, \\d.*x]*)?|dev-(main|master)"
+                    + "|[a-z_/-]+\\.[a-z]{2,4}|(~|\\.{1,2})?/[a-z\\d_./-]*|https?://[a-z\\d.:-]+(/[a-z/._-]*)?|[\\w.]+[(\\[].*[)\\]]");
 
     /** Returns the secrets in the text of a file. */
     static List<Setting> in(String path, SearchedFile kind, String text) {
         var found = new ArrayList<Setting>();
-        var actualKind = kind == SearchedFile.SETTINGS && text.contains("\nkind: Secret\n") ? SearchedFile.CREDENTIALS : kind;
+        var actualKind = kind == SearchedFile.SETTINGS && SECRET_MANIFEST.matcher(text).find()
+                ? SearchedFile.CREDENTIALS
+                : kind;
         var names = (path.endsWith("netrc") ? NAMED_IN_NETRC : NAMED).matcher(text);
         if (actualKind == SearchedFile.CREDENTIALS) {
             names.results().forEach(name -> addNamed(found, actualKind, text, name));
@@ -101,32 +135,53 @@ public record Setting(String value, String text) {
     }
 
     private static void addNamed(List<Setting> found, SearchedFile kind, String text, MatchResult named) {
-        var name = WORD_BORDER.matcher(named.group(1)).replaceAll("_").toLowerCase(Locale.ROOT);
+        var name = words(named.group(1));
         boolean amongCredentials = kind == SearchedFile.CREDENTIALS;
         boolean hasSecretName = SECRET_NAME.matcher(name).matches()
-                || (amongCredentials || named.group(1).matches("[A-Z\\d_]+_KEY"))
-                        && SECRET_NAME_OF_CREDENTIALS.matcher(name).matches();
-        if (!hasSecretName && !amongCredentials) {
+                || amongCredentials && SECRET_NAME_OF_CREDENTIALS.matcher(name).matches();
+        boolean namesKey = name.matches("(.*_)?key") && SECRET_NAME_OF_CREDENTIALS.matcher(name).matches();
+        if (!hasSecretName && !amongCredentials && !namesKey) {
             return;
         }
-        var match = QUOTED.matcher(text).region(named.end(), text.length());
-        if (!match.lookingAt()) {
+        valueAfter(kind, text, named).ifPresent(match -> {
+            var value = WRAPPED.matcher(match.group("value")).replaceFirst("$1$2");
+            boolean isSecret = hasSecretName
+                    ? amongCredentials || hasFormOfSecret(kind, name, value)
+                    : RANDOM.matcher(value).find() && (amongCredentials || value.matches("[\\w+/=-]+"))
+                            || namesKey && named.group(1).matches("[A-Z\\d_]+_KEY") && !NAME_OF_CODE.matcher(value).matches()
+                                    && hasFormOfSecret(kind, name, value);
+            // The lines of a key are found apart from the markers around them.
+            if (isSecret && !value.contains("-----BEGIN") && (amongCredentials || !words(value).equals(name))) {
+                found.add(new Setting(value, text.substring(named.start(), match.end()).strip()));
+            }
+        });
+    }
+
+    /** Outside a file with credentials, words with spaces between them or in another alphabet are rather a label than a secret. */
+    private static boolean hasFormOfSecret(SearchedFile kind, String name, String value) {
+        boolean mayBeShort = kind == SearchedFile.SETTINGS && PASSWORD_NAME.matcher(name).matches();
+        return (mayBeShort || value.length() >= MIN_LENGTH) && value.matches("[!-~]++(\\s*\\n\\s*+[!-~]++){0,200}+|(?=.*\\d)\\S++");
+    }
+
+    private static String words(String name) {
+        return WORD_BORDER.matcher(name).replaceAll("_").toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns a match with the group {@code value}. */
+    private static Optional<Matcher> valueAfter(SearchedFile kind, String text, MatchResult named) {
+        int start = matchAt(BEFORE_VALUE, text, named.end()).map(Matcher::end).orElse(named.end());
+        return DELIMITED.stream().flatMap(form -> matchAt(form, text, start).stream()).findFirst().or(() -> {
             boolean beginsLine = LINE_START.matcher(text)
                     .region(Math.max(0, named.start() - MAX_INDENT), named.start())
                     .find();
-            match = (beginsLine ? REST_OF_LINE : WORD).matcher(text).region(named.end(), text.length());
             // In code, a value without quotes is an expression. A shell script has no spaces around its equals sign.
-            if (!match.lookingAt() || kind == SearchedFile.CODE && !(beginsLine && named.group().matches("[A-Z\\d_]+="))) {
-                return;
-            }
-        }
-        var value = (match.group(1) != null ? match.group(1) : match.group(2)).replaceFirst("^(Bearer|Basic) ", "");
-        boolean isSecret = amongCredentials
-                ? hasSecretName || RANDOM.matcher(value).find()
-                : value.matches(kind == SearchedFile.SETTINGS && PASSWORD_NAME.matcher(name).matches() ? "[!-~]+" : "[!-~]{8,}");
-        // The lines of a key are found apart from the markers around them.
-        if (isSecret && !value.contains("-----BEGIN")) {
-            found.add(new Setting(value, text.substring(named.start(), match.end()).strip()));
-        }
+            return kind == SearchedFile.CODE && !(beginsLine && named.group().matches("[A-Z\\d_]+=") && start == named.end())
+                    ? Optional.empty()
+                    : matchAt(beginsLine && kind != SearchedFile.CODE ? REST_OF_LINE : WORD, text, start);
+        });
+    }
+
+    private static Optional<Matcher> matchAt(Pattern pattern, String text, int start) {
+        return Optional.of(pattern.matcher(text).region(start, text.length())).filter(Matcher::lookingAt);
     }
 }

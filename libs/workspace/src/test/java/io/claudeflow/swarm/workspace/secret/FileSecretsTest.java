@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the tables, ¶ is a line break, and § is the secret. */
 class FileSecretsTest {
@@ -47,6 +48,25 @@ class FileSecretsTest {
             settings.xml          | <server><username>ada</username><password>§</password></server>
             shop/settings.py      | SECRET_KEY = "§"
             wp-config.php         | define( 'DB_PASSWORD', '§' );
+            .env                  | DBPASS=§¶DB_HOST=db
+            .env                  | GITHUB_PAT=§
+            db.ini                | [db]¶password = § ; the old one
+            db.conf               | password=§ user=ada
+            deploy.sh             | set -e¶PGPASSWORD=§ psql -h db
+            .env                  | DB_DSN=shop:§@tcp(db:3306)/shop
+            compose.yaml          | MYSQL_PASSWORD: ${PASSWORD:-§}
+            compose.yaml          | command: redis-server --requirepass §
+            config.yaml           | db:¶  password: >-¶    §¶  host: db
+            config.yaml           | password: &shared §
+            config.yaml           | api_keys:¶  - §
+            config.toml           | password = '''¶§¶'''
+            Info.plist            | <key>API_KEY</key>¶<string>§</string>
+            redis.conf            | requirepass §
+            Dockerfile            | ENV API_TOKEN §
+            deploy.sh             | export API_TOKEN=§
+            shop/settings/base.py | SECRET_KEY = os.getenv("SECRET_KEY", "§")
+            config.py             | api_key: str = "§"
+            config/database.php   | ['password' => '§']
             """)
     void onlyTheSecretIsMasked(String path, String content) throws IOException {
         var text = content.replace('¶', '\n');
@@ -61,6 +81,11 @@ class FileSecretsTest {
             ci.yml            | id-token: write¶token: ${{ secrets.TOKEN }}¶auth: public.tsx¶key: linux-cache-v2¶password: ${DB_PASSWORD:-postgres}
             locales/de.json   | {"password": "Passwort"}
             settings.py       | PASSWORD = os.environ["PASSWORD"]¶token = request.token
+            .env              | TOKEN_LIMIT=4096¶SECRET_MANAGER_REGION=eu-west-1¶GOOGLE_APPLICATION_CREDENTIALS=./ServiceAccount.json
+            pyproject.toml    | google-auth = ">=2.0,<3"¶jsonwebtoken = "9.0.0-beta.1"
+            config.yaml       | api_key: OPENAI_API_KEY¶password:¶  type: string¶auth:¶  - certificate
+            settings.py       | PRIMARY_KEY = "customer_id"¶ACCESS_TOKEN = "access_token"
+            deploy.sh         | SSH_KEY="$HOME/.ssh/id_rsa"¶TOKEN=$(cat token)¶API_KEY=${API_KEY:?missing}
             cart.py           | password = "dummy-Value-17"
             """)
     void harmlessValuesAndCodeStay(String path, String content) throws IOException {
@@ -74,6 +99,12 @@ class FileSecretsTest {
         var code = "print('inventory', 1234)";
 
         assertEquals("***\n***\n" + code, shown(".env", "DB_PASSWORD=inventory\nADMIN_PASSWORD=1234\n", code));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"k7&dummy-17", "k7x2;dummy,17", "dummy horse battery", "[dummy-17", "{dummy-17"})
+    void aPasswordWithPunctuationIsMaskedWhole(String password) throws IOException {
+        assertEquals("PORT=80\r\nDB_PASSWORD=***\r\n", shown(".env", "PORT=80\r\nDB_PASSWORD=" + password + "\r\n", ""));
     }
 
     @Test
