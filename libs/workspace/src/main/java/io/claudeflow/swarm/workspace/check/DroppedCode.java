@@ -80,11 +80,10 @@ public final class DroppedCode {
      */
     public static Optional<String> in(Changes patch, String concern) throws IOException {
         var found = new DroppedCode(patch);
-        var named = SourceLines.words(concern).collect(Collectors.toSet());
         return found.files.stream()
                 .flatMap(file -> found.placeholder(file).stream())
                 .findFirst()
-                .or(() -> found.vanishedDefinitions(named))
+                .or(() -> found.vanishedDefinitions(concern))
                 .or(() -> found.files.stream().flatMap(file -> found.truncation(file).stream()).findFirst());
     }
 
@@ -148,12 +147,14 @@ public final class DroppedCode {
     }
 
     /** Definitions are gone that neither the task nor the rest of the patch mentions. Each new definition may be one of them under another name. */
-    private Optional<String> vanishedDefinitions(Set<String> named) {
+    private Optional<String> vanishedDefinitions(String concern) {
+        var named = SourceLines.words(concern).collect(Collectors.toSet());
         var vanished = new HashMap<String, List<String>>();
         long created = 0;
         for (var file : files) {
             var stem = TestChanges.fileName(file.path()).replaceFirst("\\.[^.]*$", "");
-            if (!ChangedTests.isTest(file.path()) && !(file.deleted() && named.contains(stem))) {
+            boolean isNamed = concern.contains(stem) && SourceLines.words(stem).allMatch(named::contains);
+            if (!ChangedTests.isTest(file.path()) && !(file.deleted() && isNamed)) {
                 created += file.syntax()
                         .definitions(file.added())
                         .stream()

@@ -12,22 +12,28 @@ final class SourceLines {
     private static final int MAX_LINE_CHARS = 300;
     private static final String ELLIPSIS = "(?:\\.{3}|…)";
     /** These forms mark an omission in any file: a comment of HTML, words in brackets with an ellipsis, or words after an ellipsis. */
-    private static final String TEXT_NOTE = "<!--.*|[(\\[<] ?" + ELLIPSIS + "(?: [\\p{L} ]*)?" + ELLIPSIS + "? ?[)\\]>]|" + ELLIPSIS
-            + "(?: [(\\[]?[\\p{L} ,]+[)\\]]? ?" + ELLIPSIS + "?)?|[(\\[]\\p{L}+(?: \\p{L}+){2,}[)\\]]";
-    private static final Pattern NOTE_IN_PROSE = Pattern.compile(TEXT_NOTE);
-    private static final Pattern NOTE_IN_CODE = Pattern.compile(TEXT_NOTE
-            + "|(?:(?:pass|\\.{3}) +)?(?:#(?!include|define|if|else|endif|pragma|import|[\\[!])|//|\\{?/\\*|\\* |--(?!\\w)|[;%!'] |;;|%%|\\(\\*|\\{[-#]|REM ).*"
+    private static final String TEXT_NOTE = "<!--.*|[(\\[<] ?" + ELLIPSIS + "(?: [\\p{L} ,]*)?" + ELLIPSIS + "? ?[)\\]>]|" + ELLIPSIS
+            + "(?: [(\\[]?[\\p{L} ,]+[)\\]]? ?" + ELLIPSIS + "?)?|[(\\[]\\p{L}+(?: \\p{L}+){2,}\\.?[)\\]]";
+    /** Markdown may show such a note as a heading, a quotation, or with emphasis. */
+    private static final Pattern NOTE_IN_PROSE = Pattern.compile("[#>*_ ]*+(?:" + TEXT_NOTE + ")[*_]*");
+    /** These stand for a body that is missing. */
+    private static final String STUB = "pass|raise NotImplementedError.*|(?:todo!|unimplemented!|TODO)\\(.*"
+            + "|throw new (?:UnsupportedOperation|NotImplemented)Exception.*|.*(?:: \\.{3}|\\{ \\.{3} })";
+    private static final Pattern NOTE_IN_CODE = Pattern.compile(TEXT_NOTE + "|" + STUB
+            + "|(?:(?:pass|\\.{3}) +)?(?:#(?!include|define|if|else|endif|pragma|import|[\\[!])|//|\\{?/\\*|\\* |--(?!\\w)|[;%!'] |;;|%%|\\(\\*|\\{[-#]|<%#|\"\\.{3}\":|REM ).*"
             + "|\"{3}.+\"{3}|.*\\{ */\\*.*\\*/ *}[;,]?");
     private static final Pattern OMISSION = Pattern.compile("^\\W*" + ELLIPSIS + "|[\\p{L} ]" + ELLIPSIS + "\\W*$");
-    private static final Pattern PROSE_FILE = Pattern.compile("(?i)\\.(md|mdx|rst|txt|adoc)$|(^|/)(README|CHANGE\\w+|NEWS)$");
+    private static final Pattern PROSE_FILE = Pattern.compile(
+            "(?i)^(?!.*(CMakeLists|requirements|constraints).*\\.txt$).*\\.(md|mdx|rst|txt|adoc)$|(^|/)(README|CHANGE\\w+|NEWS)$");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+");
     private static final String NAME = "([\\p{L}_$][\\p{L}\\p{N}_$]*+)";
     /** A definition begins with a keyword, assigns a function to a name, or has the form of C and Java. */
     private static final List<Pattern> DEFINITIONS = Stream.of(
-            "\\(?(?:(?:pub\\S*|public|private|protected|internal|static|export|default|async|local|abstract|final|override|unsafe|const) )*"
-                    + "(?:def|defp|defn|defun|fn|fun|func|function|sub|proc|class|struct|enum|interface|trait) (?:\\([^)]*\\) |self\\.)?"
+            "\\(?(?:(?:pub\\S*|public|private|protected|internal|static|export|default|async|local|abstract|final|override|unsafe|const|suspend|inline|open) )*"
+                    + "(?:def|defp|defn|defun|fn|fun|func|function|sub|proc|class|struct|enum|interface|trait) (?:\\([^)]*\\) |\\w+[.:])?"
                     + NAME + "(?: *[(<\\[{:;=?!]| (?:extends|implements|do)\\b|$)",
-            "(?:(?:export|const|let|var) )*" + NAME + " *(?:=|<-) *(?:async )?(?:function\\b|\\([^)]*\\)[^=]*=>)",
+            "(?:(?:export|const|let|var) )*(?:(?:module\\.)?exports\\.)?" + NAME
+                    + "(?:: [\\w.<>]+)? *(?:=|<-) *(?:async )?(?:function\\b|\\([^)]*\\)[^=]*=>)",
             "(?:[\\w<>\\[\\],.*&:?]+ +)*[*&]*(?:\\w+::)?" + NAME + " *\\([^;(){}\"']*\\)[\\w ,:<>\\[\\].|]*\\{")
             .map(Pattern::compile)
             .toList();
@@ -41,7 +47,7 @@ final class SourceLines {
         prose = PROSE_FILE.matcher(path).find();
     }
 
-    /** Whether the line has only a comment or an ellipsis. */
+    /** Whether the line has only a comment, an ellipsis or a stub. */
     boolean isNote(String line) {
         return line.length() <= MAX_LINE_CHARS && (prose ? NOTE_IN_PROSE : NOTE_IN_CODE).matcher(line).matches();
     }
@@ -52,7 +58,7 @@ final class SourceLines {
     }
 
     boolean isCode(String line) {
-        return WORD.matcher(line).find() && !line.equals("pass") && !line.equals("end") && !isNote(line);
+        return WORD.matcher(line).find() && !line.equals("end") && !isNote(line);
     }
 
     static Stream<String> words(String text) {

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.workspace.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.workspace.files.Changes;
 import java.io.IOException;
@@ -35,6 +36,9 @@ class DroppedCodeTest {
             a.html ¦ <h1>@</h1>¶<p>@</p>¶               ¦ <!-- unchanged -->
             a.md   ¦ # Part @¶Text @.¶                  ¦ [rest of the file unchanged]
             a.json ¦ "a@": 1,¶"b@": 2,¶                 ¦ …
+            a.json ¦ "a@": 1,¶"b@": 2,¶                 ¦ "...": "the rest is unchanged"
+            a.md   ¦ # Part @¶Text @.¶                  ¦ *(Remaining sections unchanged.)*
+            requirements.txt ¦ a@==1¶b@==2¶             ¦ # other packages
             """)
     void aCommentInThePlaceOfCodeIsFoundInAnyLanguageAndWording(String path, String code, String note)
             throws IOException {
@@ -54,11 +58,32 @@ class DroppedCodeTest {
             a.rs ¦ pub fn f@() -> u8 {¶@¶}¶
             a.c  ¦ static int *f@(void)¶{¶return @;¶}¶
             a.js ¦ export const f@ = (x) => x + @;¶
+            a.js ¦ exports.f@ = function (x) {¶return @;¶};¶
+            a.ts ¦ export const f@: Handler = async (x) => @;¶
+            a.kt ¦ suspend fun String.f@() = @¶
+            a.lua ¦ function M.f@(x)¶return @¶end¶
             a.sh ¦ f@() {¶echo @¶}¶
             """)
     void definitionsThatVanishWithoutACommentAreFound(String path, String code) throws IOException {
         assertEquals(Optional.of("removes `f1`, `f2`, `f3` and 16 more from " + path),
                 dropped(Patches.of(path, "wrong¶" + many(code), "right¶")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', textBlock = """
+            def f@(x):¶    pass¶¶
+            def f@(x):¶    raise NotImplementedError¶¶
+            def f@(x): ...¶¶
+            """)
+    void bodiesThatBecomeStubsAreFound(String stub) throws IOException {
+        var loss = dropped(Patches.of("a.py", many(PYTHON), many(stub))).orElse("");
+
+        assertTrue(loss.startsWith("replaces "), loss);
+    }
+
+    @Test
+    void aFileWithAHyphenThatTheTaskNamesMayBeDeleted() throws IOException {
+        assertEquals(Optional.empty(), DroppedCode.in(Patches.of("old-api.py", many(PYTHON), null), "Delete old-api.py."));
     }
 
     @Test
