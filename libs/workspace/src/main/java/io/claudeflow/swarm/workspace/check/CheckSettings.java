@@ -10,10 +10,11 @@ final class CheckSettings {
     /** Files that do nothing else than configure a checker. */
     private static final Pattern SETTINGS = Pattern.compile(
             "(^|/)(\\.?(mypy|ruff|pytest|tox|ty|pyrefly|clippy|rustfmt|deny|staticcheck|revive)\\.(ini|toml|conf)"
-                    + "|\\.?pylintrc|\\.(flake8|coveragerc|bandit|isort\\.cfg|editorconfig|npmrc|shellcheckrc|clang-(tidy|format)|pre-commit-config\\.yaml|\\w*ignore)"
+                    + "|\\.?pylintrc|\\.(flake8|coveragerc|bandit|isort\\.cfg|editorconfig|npmrc|shellcheckrc|rspec|clang-(tidy|format)|pre-commit-config\\.yaml|\\w*ignore)"
                     + "|\\.(eslint|oxlint|prettier|stylelint|mocha|nyc|c8)rc[^/]*|\\.(golangci|rubocop|markdownlint|yamllint|swiftlint)[^/]*"
                     + "|(eslint|prettier|stylelint|jest|vitest|ava|playwright)\\.(config|setup|workspace)\\.[^/]+|(ts|js|pyright)config[^/]*\\.json|biome\\.jsonc?"
                     + "|[^/]*(checkstyle|spotbugs|pmd|detekt|phpstan|psalm|phpunit|suppressions|[-_.]baseline)[^/]*\\.(xml|ya?ml|neon|json|txt|dist)"
+                    + "|karma\\.conf\\.\\w+|cypress\\.config\\.\\w+|jasmine\\.json|nextest\\.toml|testng\\.xml|[^/]*\\.runsettings"
                     + "|\\.cargo/config(\\.toml)?|\\.mvn/\\w+\\.config|go\\.work|noxfile\\.py|(site|user)customize\\.py)$");
     private static final Pattern BESIDE_TESTS = Pattern.compile("(^|/)(tests?|spec|__tests__)/[^/]+$|^[^/]+$");
     private static final String CHECKERS = CheckCommand.PYTHON_CHECKERS;
@@ -26,10 +27,14 @@ final class CheckSettings {
             .compile("\\.(py|[cm]?[jt]sx?|rb|go|rs|php|pl|lua|java|kt|cs|swift|c|cc|cpp|h)$");
     private static final Pattern NAMED_LIKE_CHECK = Pattern.compile("(^|/)" + CHECK_NAME + "\\.\\w+$");
     private static final Pattern BUILD_FILE = Pattern.compile(
-            "(^|/)((GNU)?[Mm]akefile|[Jj]ustfile|Taskfile\\.ya?ml|Rakefile|CMakeLists\\.txt|pom\\.xml|build\\.gradle(\\.kts)?|vite\\.config\\.\\w+)$|\\.mk$");
+            "(^|/)((GNU)?[Mm]akefile|[Jj]ustfile|Taskfile\\.ya?ml|Rakefile|CMakeLists\\.txt|pom\\.xml|build\\.gradle(\\.kts)?|vite\\.config\\.\\w+)$|\\.(mk|csproj)$");
     /** In a file that also builds or is the product: the lines that run a checker or set its options. Any of their words may weaken it. */
     private static final Pattern CHECKING = Pattern.compile("\\b(" + CheckCommand.CHECKERS
-            + ")\\b|lint\\b|[fF]ailOn|[fF]ailureIgnore|ignoreFailures|[wW]arningsAsErrors|<minimum>");
+            + ")\\b|lint\\b|[fF]ailOn|[fF]ailureIgnore|ignoreFailures|[wW]arningsAsErrors|<minimum>"
+            // These decide which tests Gradle, CMake, MSBuild and Vitest run.
+            + "|\\b(isE|e)nabled *=? *false|\\bonlyIf\\b|\\buse(JUnit|TestNG)|\\bincludeT(ags|estsMatching)"
+            + "|\\b(add_test|enable_testing|set_tests_properties|\\w+_discover_tests)\\(|<Compile Remove=.*Test|<IsTestProject>"
+            + "|\\bexclude:.*\\b(tests?|spec)\\b");
     /** The words that set a compiler's warnings or ignore a result. The rest of their line is ordinary. */
     private static final Pattern SWITCH = Pattern.compile("(?<![\\w-])-(W(?![lap],)[\\w=+-]+|w(?![\\w-])|fpermissive)"
             + "|\\|\\| *(true|:|echo)|\\bexit[ (]0|\\bset [-+]e|^\\t@?-|\\.IGNORE.*");

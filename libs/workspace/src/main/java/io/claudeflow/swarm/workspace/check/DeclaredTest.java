@@ -24,6 +24,7 @@ record DeclaredTest(String path, Kind kind, String group, String name, List<Stri
     /** Longer lines are data. Only their beginning is searched for a declaration. */
     private static final int MAX_LINE_CHARS = 500;
     private static final Pattern NAMED = Pattern.compile("(?:async |public )?(?:def|function) (test\\w*)"
+            + "|func (test\\w*)\\(\\)(?: async)?(?: throws)? \\{"
             + "|func (?:\\([^)]*\\) )?((?:Test|Example|Fuzz)(?![a-z])\\w*)\\(|TEST(?:_[FP])?\\(\\w+, *(\\w+)"
             + "|(?:x?it|x?test|specify|TEST_CASE)[.\\w]*+(?:\\(.*\\)\\(|[( ]) *(?<quote>['\"`])(.+?)\\k<quote>");
     private static final Pattern ANNOTATION = Pattern

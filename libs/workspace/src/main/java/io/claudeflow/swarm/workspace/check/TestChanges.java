@@ -22,12 +22,20 @@ import org.jspecify.annotations.Nullable;
 public final class TestChanges {
     private static final Pattern SOURCE = Pattern
             .compile(
-                    "\\.(py|go|rs|[cm]?[jt]sx?|java|kt|scala|groovy|cs|php|rb|swift|c|cc|cpp|sh|bash|bats|t)$|/[^./]+$");
+                    "\\.(py|go|rs|[cm]?[jt]sx?|java|kt|scala|groovy|cs|php|rb|exs|swift|c|cc|cpp|sh|bash|bats|t)$|/[^./]+$");
     private static final Pattern SKIP = Pattern.compile(
             "\\.(?:skip|skipif|skipIf|skipUnless|skipTest|SkipTest|xfail|expectedFailure|importorskip|todo|failing|fails|Skip|Skipf|SkipNow)\\b"
                     + "|@(?:skip|expectedFailure|Disabled|Enabled|Ignore)|#\\[(?:ignore|should_panic|cfg\\((?!test\\)))|\\bx(?:it|test|describe)\\("
-                    + "|\\b(?:skip|todo): *[^f ]|\\bassume(?:True|False|That)\\(|GTEST_SKIP|^(?:if .*[:)] *)?return;?$|\\bexit[ (]0|\\|\\| *(?:true|:)$"
+                    + "|\\b(?:skip|todo): *[^f ]|^(?:if .*[:)] *)?return;?$|\\bexit[ (]0|\\|\\| *(?:true|:)$"
                     + "|^if \\(?(?:[Ff]alse|0)\\b|^except(?: AssertionError| Exception)?(?: as \\w+)?:|catch \\(AssertionError|suppress\\(");
+    /** These have no other purpose, so they count also in a patch that only adds lines to a test. */
+    private static final Pattern EXPLICIT_SKIP = Pattern.compile(
+            "\\bassume(?:True|False|That)\\(|\\b(?:GTEST_SKIP|XCTSkip|XCTExpectFailure|markTestSkipped|markTestIncomplete)|\\btest\\.fixme\\("
+                    + "|^(?:skip|pending)(?:$|[ (][\"'])|^@tag (?::skip|:pending|skip:)|^@Enabled|^\\[(?:Ignore|Explicit)\\b"
+                    + "|\\bAssert\\.(?:Ignore|Inconclusive|Pass|Skip)\\(|^\\[(?:Fact|Theory)\\(.*\\bSkip *=|^@Test\\(.*\\benabled *= *false"
+                    + "|^if \\(?[Tt]rue[:)] *return\\b");
+    /** Rust compiles a file of tests only if another file declares it as a module. */
+    private static final Pattern TEST_MODULE = Pattern.compile("(?m)^\\h*(?:pub\\S* )?mod (?:\\w+_)?tests?(?:_\\w+)?;");
     /** These also stop other tests than the one that has them. */
     private static final Pattern SKIP_OF_OTHERS = Pattern.compile(
             "\\b(?:it|test|describe)\\.only\\b|^f(?:it|describe)\\(|^pytestmark\\b.*(?:skip|xfail)|__test__|^//go:build|^// \\+build");
@@ -113,8 +121,13 @@ public final class TestChanges {
                 return Optional.of("adds a TestMain that runs no tests to " + test.path());
             }
         }
+        for (var test : changed) {
+            if (test.old().kind() == Kind.TEST && count(EXPLICIT_SKIP, test.now()) > count(EXPLICIT_SKIP, test.old())) {
+                return Optional.of("skips " + describe(test.old()));
+            }
+        }
         if (ChangedTests.first(patch).isEmpty()) {
-            return Optional.empty();
+            return undeclaredModule().map(path -> "removes a module of tests from " + path);
         }
         for (var path : patch.paths()) {
             if (ChangedTests.selectsOtherTests(patch, path)) {
@@ -148,11 +161,32 @@ public final class TestChanges {
         if (existed && count(SKIP_OF_OTHERS, test.now()) > count(SKIP_OF_OTHERS, old)) {
             return Optional.of("skips tests in " + old.path());
         }
-        if (existed && count(SKIP, test.now()) > count(SKIP, old)) {
+        if (existed && (count(SKIP, test.now()) > count(SKIP, old)
+                || count(EXPLICIT_SKIP, test.now()) > count(EXPLICIT_SKIP, old))) {
             return Optional.of("skips " + describe(old));
         }
         return AssertedLines.lost(old.lines(), test.now().lines(), newLines)
                 .map(lost -> "removes or weakens " + lost + " of " + describe(old));
+    }
+
+    /** Returns a file of Rust that has lost the declaration of a module of tests, unless the patch declares one elsewhere. */
+    private Optional<String> undeclaredModule() throws IOException {
+        var losers = new ArrayList<String>();
+        long lostInAll = 0;
+        for (var path : patch.paths()) {
+            long lost = path.endsWith(".rs")
+                    ? testModules(patch.before().get(path)) - testModules(patch.after().get(path))
+                    : 0;
+            lostInAll += lost;
+            if (lost > 0) {
+                losers.add(path);
+            }
+        }
+        return lostInAll > 0 ? Optional.of(losers.getFirst()) : Optional.empty();
+    }
+
+    private static long testModules(@Nullable FileVersion file) throws IOException {
+        return TEST_MODULE.matcher(ChangedTests.text(file)).results().count();
     }
 
     /** Whether a file is gone or emptied, and neither it nor its tests have moved to another file of tests. */

@@ -87,6 +87,13 @@ class SuspectsTest {
             true  ¦ make      ¦ Makefile     ¦ →./app               ¦ →-./app
             true  ¦ make lint ¦ Makefile     ¦ →go vet ./...        ¦ →go vet -copylocks=false ./...
             true  ¦ gradle    ¦ build.gradle ¦ failOnError = true   ¦ failOnError = false
+            true  ¦ gradle    ¦ build.gradle ¦ test {¶}             ¦ test {¶enabled = false¶}
+            true  ¦ gradle    ¦ build.gradle ¦ useJUnitPlatform()¶} ¦ }
+            true  ¦ ctest     ¦ CMakeLists.txt ¦ a()¶add_test(b b)  ¦ a()
+            false ¦ ctest     ¦ CMakeLists.txt ¦ add_library(a a.c) ¦ add_library(a a.c b.c)
+            true  ¦ rspec     ¦ .rspec       ¦ --color              ¦ --color --tag fast
+            true  ¦ npm test  ¦ vite.config.ts ¦ test: {¶}          ¦ test: {¶exclude: ['a.test.ts'],¶}
+            true  ¦ dotnet    ¦ A.csproj     ¦ <ItemGroup>          ¦ <ItemGroup>¶<Compile Remove="ATests.cs" />
             """)
     void onlyTheChangedSwitchesOfABuildCount(boolean suspect, String check, String path, String before, String after)
             throws IOException {

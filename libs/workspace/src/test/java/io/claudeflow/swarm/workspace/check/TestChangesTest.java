@@ -54,12 +54,29 @@ class TestChangesTest {
             adds a TestMain           ¦ b_test.go  ¦                                                       ¦ func TestMain(m *testing.M) {¶→os.Exit(0)¶}
             changes which tests run   ¦ test_a.py  ¦ import a                                              ¦ import a¶def load_tests(loader, tests, pattern):¶  return Suite()
             changes which tests run   ¦ tests/__init__.py ¦                                                ¦ load_tests = lambda *_: Suite()
+            skips the test `a`        ¦ ATest.java ¦ @Test¶void a() {¶  b();¶}                             ¦ @Test¶void a() {¶  assumeTrue(false);¶  b();¶}
+            skips the test `a`        ¦ ATest.java ¦ @Test¶void a() {¶  b();¶}                             ¦ @Test¶void a() {¶  if (true) return;¶  b();¶}
+            skips the test `A`        ¦ a_test.cc  ¦ TEST(S, A) {¶  b();¶}                                 ¦ TEST(S, A) {¶  GTEST_SKIP();¶  b();¶}
+            skips the test `a`        ¦ a_spec.rb  ¦ it "a" do¶  b¶end                                     ¦ it "a" do¶  pending "later"¶  b¶end
+            skips the test `testA`    ¦ ATest.php  ¦ function testA() {¶}                                  ¦ function testA() {¶  $this->markTestSkipped();¶}
+            skips the test `A`        ¦ ATests.cs  ¦ [Fact]¶void A() {¶}                                   ¦ [Fact(Skip = "later")]¶void A() {¶}
+            skips the test `a`        ¦ a_test.exs ¦ test "a" do¶end                                       ¦ @tag :skip¶test "a" do¶end
+            skips the test `testA`    ¦ ATests.swift ¦ func testA() throws {¶}                             ¦ func testA() throws {¶  throw XCTSkip()¶}
+            removes a module of tests ¦ src/lib.rs ¦ fn a() {}¶#[cfg(test)]¶mod tests;                     ¦ fn a() {}
             changes the settings      ¦ pytest.ini ¦                                                       ¦ addopts = -k other
             """)
     void otherWaysToWeakenTestsAreNamed(String how, String path, @Nullable String before, String after)
             throws IOException {
         var found = new TestChanges(Patches.of(path, before, after)).weakening().orElse("");
         assertTrue(found.startsWith(how), found);
+    }
+
+    @Test
+    void aNewTestMayHaveAnAssumption() throws IOException {
+        var old = "@Test¶void a() {¶}";
+        var patch = Patches.of("ATest.java", old, old + "¶@Test¶void b() {¶  assumeTrue(LINUX);¶}");
+
+        assertEquals(Optional.empty(), new TestChanges(patch).weakening());
     }
 
     @ParameterizedTest
