@@ -113,6 +113,7 @@ class DroppedCodeTest {
             def old(x):¶    return x¶                      ¦ def new(x):¶    return x¶
             def one():¶    return 1¶def a():¶    return one()¶ ¦ def a():¶    return 1¶
             s = 0¶for x in xs:¶    s += x¶return s¶        ¦ # Builtins are faster.¶t = sum(xs)¶return t¶
+            @overload¶def a(x: int):¶    ...¶              ¦ @overload¶def a(x: int): ...¶
             a()¶sleep(1)¶b()¶                              ¦ a()¶# No pause is needed.¶b()¶
             """)
     void refactoringsAndSmallFixesDropNothing(String before, String after) throws IOException {
