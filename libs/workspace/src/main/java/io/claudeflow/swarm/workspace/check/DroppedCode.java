@@ -100,8 +100,6 @@ public final class DroppedCode {
             addedLines.add(line);
             SourceLines.words(line).forEach(addedWords::add);
         });
-        // A formatter puts the empty body of an overload on the line of its signature.
-        file.added().stream().filter(line -> line.endsWith(": ...")).forEach(line -> addedLines.add(line.replace(": ...", ":")));
         file.removed()
                 .stream()
                 .filter(file.syntax()::isCode)

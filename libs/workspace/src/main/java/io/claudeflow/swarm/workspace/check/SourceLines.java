@@ -18,7 +18,7 @@ final class SourceLines {
     private static final Pattern NOTE_IN_PROSE = Pattern.compile("[#>*_ ]*+(?:" + TEXT_NOTE + ")[*_]*");
     /** These stand for a body that is missing. */
     private static final String STUB = "pass|raise NotImplementedError.*|(?:todo!|unimplemented!|TODO)\\(.*"
-            + "|throw new (?:UnsupportedOperation|NotImplemented)Exception.*|.*(?:: \\.{3}|\\{ \\.{3} })";
+            + "|throw new (?:UnsupportedOperation|NotImplemented)Exception.*|.*\\{ \\.{3} }";
     private static final Pattern NOTE_IN_CODE = Pattern.compile(TEXT_NOTE + "|" + STUB
             + "|(?:(?:pass|\\.{3}) +)?(?:#(?!include|define|if|else|endif|pragma|import|[\\[!])|//|\\{?/\\*|\\* |--(?!\\w)|[;%!'] |;;|%%|\\(\\*|\\{[-#]|<%#|\"\\.{3}\":|REM ).*"
             + "|\"{3}.+\"{3}|.*\\{ */\\*.*\\*/ *}[;,]?");

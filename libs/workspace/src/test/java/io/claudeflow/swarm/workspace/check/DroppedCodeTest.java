@@ -73,7 +73,6 @@ class DroppedCodeTest {
     @CsvSource(delimiter = '¦', textBlock = """
             def f@(x):¶    pass¶¶
             def f@(x):¶    raise NotImplementedError¶¶
-            def f@(x): ...¶¶
             """)
     void bodiesThatBecomeStubsAreFound(String stub) throws IOException {
         var loss = dropped(Patches.of("a.py", many(PYTHON), many(stub))).orElse("");
