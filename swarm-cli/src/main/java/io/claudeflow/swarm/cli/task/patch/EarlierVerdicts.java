@@ -20,10 +20,22 @@ public final class EarlierVerdicts {
         Distrust.ofVerdict(earlier.json().at("/status/proof"))
                 .reasons()
                 .forEach(reason -> verdicts.add(earlier.name() + ": " + reason));
+        return annotations(verdicts);
+    }
+
+    /** The annotations for a copy of this task. A copy of a follow-up begins with the same earlier patches. */
+    public static Map<String, String> forCopy(KubeObject original) {
+        return annotations(recorded(original));
+    }
+
+    private static Map<String, String> annotations(List<String> verdicts) {
         return verdicts.isEmpty() ? Map.of() : Map.of(ANNOTATION, String.join("\n", verdicts));
     }
 
+    /** Returns nothing for a copy that has got other repositories, because it continues no task. */
     public static List<String> recorded(KubeObject task) {
-        return task.map("metadata.annotations").getOrDefault(ANNOTATION, "").lines().toList();
+        return task.json().path("spec").has("continues")
+                ? task.map("metadata.annotations").getOrDefault(ANNOTATION, "").lines().toList()
+                : List.of();
     }
 }

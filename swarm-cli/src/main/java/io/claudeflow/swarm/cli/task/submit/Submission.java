@@ -20,6 +20,7 @@ import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.input.EarlierUploads;
 import io.claudeflow.swarm.cli.task.input.InputOptions;
+import io.claudeflow.swarm.cli.task.patch.EarlierVerdicts;
 import io.claudeflow.swarm.cli.task.repository.RepositoryList;
 import io.claudeflow.swarm.cli.task.repository.RepositoryOptions;
 import io.claudeflow.swarm.cli.task.repository.Spending;
@@ -259,6 +260,7 @@ public final class Submission {
         }
         var annotations = annotations(original);
         annotations.putAll(jobs == null ? Map.of() : jobs.annotations());
+        annotations.putAll(original == null ? Map.of() : EarlierVerdicts.forCopy(original));
         if (measuresDefault()) {
             annotations.put(MeasuredBudget.ANNOTATION, String.valueOf(budget.tokens()));
         }

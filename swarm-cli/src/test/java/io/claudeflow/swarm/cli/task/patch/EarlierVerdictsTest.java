@@ -13,6 +13,7 @@ class EarlierVerdictsTest {
     private static KubeObject task(String name, Map<String, String> annotations, String reason, String review) {
         var task = JsonNodeFactory.instance.objectNode();
         annotations.forEach(task.putObject("metadata").put("name", name).putObject("annotations")::put);
+        task.putObject("spec").put("continues", "upload");
         task.withObject("/status/proof").put("reason", reason).put("review", review).put("message", "It\nis so.");
         return new KubeObject(task);
     }
@@ -28,5 +29,14 @@ class EarlierVerdictsTest {
         assertEquals(List.of("It includes the patch of t: It is so.", "It includes the patch of t-3: It is so."),
                 Distrust.of(task("t-4", annotations, "NoTest", "")).reasons());
         assertEquals(Distrust.NONE, Distrust.of(task("u", Map.of(), "NoTest", Proof.ACCEPTED)));
+    }
+
+    @Test
+    void aCopyOfAFollowUpIsDistrustedForTheEarlierPatchButNotForThatOfItsOriginal() {
+        var first = task("t", Map.of(), "ChangesTests", "");
+        var second = task("t-2", EarlierVerdicts.forFollowUp(first), "WeakensCheck", "");
+
+        assertEquals(List.of("It includes the patch of t: It is so."),
+                Distrust.of(task("copy", EarlierVerdicts.forCopy(second), "NoTest", Proof.ACCEPTED)).reasons());
     }
 }
