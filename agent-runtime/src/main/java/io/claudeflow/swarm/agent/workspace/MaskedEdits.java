@@ -21,6 +21,8 @@ final class MaskedEdits {
     /** No model writes a larger file. */
     private static final int MAX_FILE_BYTES = 4 << 20;
     private static final Pattern STARS = Pattern.compile("(?<!\\*)(?:\\*\\*\\*)++(?!\\*)");
+    /** Scripts and comments emphasize a message with stars. */
+    private static final Pattern BANNER = Pattern.compile("(?:[\"'#/]|# |echo )\\*\\*\\* \\p{L}.*");
     private static final Pattern LINE = Pattern.compile("[^\\r\\n]+");
 
     private MaskedEdits() {}
@@ -45,7 +47,8 @@ final class MaskedEdits {
             // A secret that a patch loses elsewhere may have been moved into this file as a mask.
             if (stars(text(file.getValue())) > stars(text(before))
                     && (lostSecrets > 0 || count(file.getValue(), mask) < count(before, mask)
-                            || SearchedFile.of(file.getKey()).isPresent())) {
+                            || SearchedFile.of(file.getKey()).isPresent()
+                                    && starsOutsideBanners(file.getValue()) > starsOutsideBanners(before))) {
                 throw ProtectedFileException.ofMask(file.getKey());
             }
         }
@@ -103,6 +106,10 @@ final class MaskedEdits {
 
     private static int count(@Nullable FileVersion file, SecretMask mask) throws IOException {
         return mask.count(decoded(text(file)));
+    }
+
+    private static long starsOutsideBanners(@Nullable FileVersion file) throws IOException {
+        return stars(BANNER.matcher(text(file)).replaceAll(""));
     }
 
     private static long stars(String text) {

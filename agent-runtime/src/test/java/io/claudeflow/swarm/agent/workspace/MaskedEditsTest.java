@@ -48,5 +48,6 @@ class MaskedEditsTest {
     @Test
     void starsThatReplaceNoSecretStay() throws IOException {
         assertEquals("dummy-one\n***bold***", rewrite("README.md", "dummy-one\n", "dummy-one\n***bold***"));
+        assertEquals("echo '*** Building ***'", rewrite("build.sh", "", "echo '*** Building ***'"));
     }
 }
