@@ -133,6 +133,21 @@ class WorkbookRoundTripTest {
     }
 
     @Test
+    void aNoteDoesNotQuoteAnotherColumn() throws IOException {
+        var line = JsonNodeFactory.instance.objectNode().put("found", true).put("line", 3);
+        var amount = line.deepCopy().put("before", "Pay ").put("match", "10.00").put("after", " EUR to DE89 37");
+        var iban = line.deepCopy().put("before", "Pay 10.00 EUR to ").put("match", "DE89 3704 0044");
+        try (var workbook = written(1,
+                List.of(JsonCells.Cell.of("10").withSources(List.of(new ValueSource("/a", amount))),
+                        JsonCells.Cell.of("DE8937040044").withSources(List.of(new ValueSource("/b", iban)))))) {
+            var row = workbook.getSheetAt(0).getRow(1);
+            assertEquals("Found on line 3:\nPay 10.00 EUR to …", row.getCell(0).getCellComment().getString().getString());
+            assertEquals("Found on line 3:\n… EUR to DE89 3704 0044",
+                    row.getCell(1).getCellComment().getString().getString());
+        }
+    }
+
+    @Test
     void aFoundValueHasANoteAndAnotherIsColoured() throws IOException {
         var found = JsonNodeFactory.instance.objectNode()
                 .put("found", true)
