@@ -74,7 +74,8 @@ class ModelCallTest {
         gateway.answers.add(response -> {
             var _ = response.setStatusCode(429).end("[{\"error\": {\"details\": [{\"retryDelay\": \"37s\"}]}}]");
         });
-        gateway.answer(429, "[{'error': {'message': 'Your prepayment credits are depleted.', 'status': 'RESOURCE_EXHAUSTED'}}]");
+        gateway.answer(429,
+                "[{'error': {'message': 'Your prepayment credits are depleted.', 'status': 'RESOURCE_EXHAUSTED'}}]");
 
         assertEquals(429, gateway.chat().join().statusCode());
         assertEquals(List.of(0L, 37L), gateway.admitted.stream().map(call -> call.hold().toSeconds()).toList());

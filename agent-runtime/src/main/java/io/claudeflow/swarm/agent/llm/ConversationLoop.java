@@ -124,7 +124,8 @@ public final class ConversationLoop {
         if (unfinishedRepair != null || hurried() || wasTold(Cause.CODE_DROPPED)) {
             return false;
         }
-        var notice = Entry.Notice.of(Cause.CODE_DROPPED, RESTORE_CODE + PromptData.block("loss", "The patch " + loss + "."));
+        var notice = Entry.Notice.of(Cause.CODE_DROPPED,
+                RESTORE_CODE + PromptData.block("loss", "The patch " + loss + "."));
         conversation.add(notice);
         added.accept(notice);
         return true;

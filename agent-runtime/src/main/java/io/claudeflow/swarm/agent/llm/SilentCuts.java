@@ -51,8 +51,9 @@ public record SilentCuts(Model model, Consumer<String> warnings) implements Mode
             return new Answer(400, refusal.toString(), answer.spent());
         }
         if (counted < FAR_BELOW * Math.min(fewest, text.length() / CHARS_PER_ASSUMED_TOKEN)) {
-            warnings.accept(Gaps.certain("the server has counted far fewer tokens than the prompt has, so it may have dropped"
-                    + " the beginning; check the answer, and " + FIX));
+            warnings.accept(
+                    Gaps.certain("the server has counted far fewer tokens than the prompt has, so it may have dropped"
+                            + " the beginning; check the answer, and " + FIX));
         }
         return answer;
     }

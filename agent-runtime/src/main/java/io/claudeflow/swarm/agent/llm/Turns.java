@@ -260,7 +260,8 @@ final class Turns {
 
     /** The limit grows after an answer that was cut off, and shrinks if the model or its context has no room for it. */
     private int limit() {
-        boolean cut = conversation.all(Entry.Reply.class).anyMatch(reply -> reply.raw() == null && reply.flaw() == null);
+        boolean cut = conversation.all(Entry.Reply.class)
+                .anyMatch(reply -> reply.raw() == null && reply.flaw() == null);
         return LIMITS.reversed()
                 .stream()
                 .filter(tokens -> tokens < refusedLimit && (cut || tokens <= ProviderQuirks.DEFAULT_MAX_TOKENS))

@@ -47,7 +47,8 @@ final class Frames {
         assign.getInputsList().forEach(input -> environment.remove(input.getVariable()));
         return new StepRequest(assign.getName(), assign.getNamespace(), assign.getStep().getTaskUid(),
                 assign.getStep().getAttempt(), agent, assign.getScript(), assign.getParametersMap(),
-                environment, limits, assign.getLastPercent(), trace.header(), scriptApi, inputs, llm, () -> SecretMask.NONE,
+                environment, limits, assign.getLastPercent(), trace.header(), scriptApi, inputs, llm,
+                () -> SecretMask.NONE,
                 AgentFields.read(assign.getAgentFields()));
     }
 

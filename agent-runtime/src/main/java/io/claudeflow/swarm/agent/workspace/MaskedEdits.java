@@ -37,7 +37,8 @@ final class MaskedEdits {
             var before = changes.before().get(path);
             var after = changes.after().get(path);
             if (before != null && after != null && stars(text(after)) > stars(text(before))) {
-                var restored = FileVersion.of(restored(text(before), text(after), mask).getBytes(StandardCharsets.ISO_8859_1));
+                var restored = FileVersion
+                        .of(restored(text(before), text(after), mask).getBytes(StandardCharsets.ISO_8859_1));
                 changes.put(path, before, new FileVersion(after.mode(), restored.size(), restored.content()));
             }
             lostSecrets += count(changes.before().get(path), mask) - count(changes.after().get(path), mask);

@@ -174,7 +174,8 @@ class RealProvidersTest {
     @Test
     void aLimitForWhichTheModelHasNoRoomIsLowered() {
         var world = new World("done").first(400, "{'error':{'message':'max_tokens: 32000 > 8192'}}")
-                .first(400, "{'error':{'message':'maximum context length is 16000, and you requested 16384 output tokens'}}");
+                .first(400,
+                        "{'error':{'message':'maximum context length is 16000, and you requested 16384 output tokens'}}");
         world.api = ModelApi.MESSAGES;
         assertEquals("done", world.run());
         assertEquals(List.of(0, 16_384, 8_192),

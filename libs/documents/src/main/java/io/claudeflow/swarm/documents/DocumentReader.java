@@ -92,7 +92,8 @@ public final class DocumentReader implements Closeable {
         if (kind != DocumentKind.PDF || !options.takesPdf()) {
             result.reply().warnings().stream().filter(Gaps::isGap).forEach(warnings);
         } else if (passages.stream().anyMatch(passage -> !passage.file().isEmpty())) {
-            warnings.accept(Gaps.possible("the provider got the PDF itself, and may not have read the files attached to it"));
+            warnings.accept(
+                    Gaps.possible("the provider got the PDF itself, and may not have read the files attached to it"));
         }
         return passages;
     }

@@ -25,7 +25,8 @@ public final class UnreadFile {
         try {
             if (file.size() == 0) {
                 var _ = DocumentKind.of(name, file);
-            } else if (file.size() > PlainText.MAX_BYTES_WITH_FILES && DocumentKind.of(name, file) == DocumentKind.PLAIN) {
+            } else if (file.size() > PlainText.MAX_BYTES_WITH_FILES
+                    && DocumentKind.of(name, file) == DocumentKind.PLAIN) {
                 PlainText.checkSize(name, file);
             }
         } catch (IOException e) {
@@ -38,7 +39,8 @@ public final class UnreadFile {
     /** @param head the file's first bytes */
     static Optional<String> reason(String head, FileVersion file) throws IOException {
         return head.startsWith(MARK) && file.size() <= MAX_BYTES
-                ? Optional.of(new String(file.bytes(), StandardCharsets.UTF_8).substring(MARK.length()).split("\0", -1)[0])
+                ? Optional.of(
+                        new String(file.bytes(), StandardCharsets.UTF_8).substring(MARK.length()).split("\0", -1)[0])
                 : Optional.empty();
     }
 }

@@ -48,7 +48,8 @@ final class House {
             new Module("autoscaler-service", "autoscaler", Set.of("kit", "mesh"), 20),
             new Module("agent-runtime", "agent", Set.of("kit", "mesh", "taskjson", "workspace", "documents", "sandbox"),
                     30),
-            new Module("operator-verticle", "operator", Set.of("kit", "mesh", "api", "taskjson", "forges", "workspace"), 50),
+            new Module("operator-verticle", "operator", Set.of("kit", "mesh", "api", "taskjson", "forges", "workspace"),
+                    50),
             new Module("local-cluster", "local", Set.of("kit"), 100),
             // The one module that depends on every service: it hands the table of images to the kubelet.
             new Module("swarm-cli", "cli",

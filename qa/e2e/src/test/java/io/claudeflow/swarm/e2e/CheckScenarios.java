@@ -59,9 +59,10 @@ abstract class CheckScenarios {
     @Test
     void aCheckReachesItsOwnServer() {
         files.candidates("echo right > f");
-        terminal.ok("""
-                echo 'import socket; own = socket.create_server(("127.0.0.1", 0)); socket.create_connection(own.getsockname())' > serve.py
-                """);
+        terminal.ok(
+                """
+                        echo 'import socket; own = socket.create_server(("127.0.0.1", 0)); socket.create_connection(own.getsockname())' > serve.py
+                        """);
 
         terminal.ok("fix served --candidates 1 --check 'python3 serve.py && grep -q right f'").says("Proven:");
     }

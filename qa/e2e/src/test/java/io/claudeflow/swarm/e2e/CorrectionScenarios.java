@@ -154,7 +154,8 @@ abstract class CorrectionScenarios {
     @Tag("thorough")
     @Test
     void anEditedLineItemOfAWorkbookIsStored() throws IOException {
-        var job = terminal.with("lines() { as max swarm extract a.txt --fields 'lines[](part, price:number)' \"$@\"; }");
+        var job = terminal
+                .with("lines() { as max swarm extract a.txt --fields 'lines[](part, price:number)' \"$@\"; }");
         provider.model = _ -> answer("tea", 1, "tea", 2);
         job.ok("join max; echo 'tea 1, tea 3' > a.txt; lines --output t.xlsx");
         type(2, "lines.price", Value.of(3));

@@ -70,7 +70,10 @@ class CostIT {
 
         var status = llm.run("unbudgeted", "executor: llm, tools: [shell]", "Go.");
 
-        assertTrue(status.path("message").asText().contains("1000000 tokens is spent (1200000 were used); this is the default"),
+        assertTrue(
+                status.path("message")
+                        .asText()
+                        .contains("1000000 tokens is spent (1200000 were used); this is the default"),
                 status::toString);
         terminal.ok("swarm task retry -n costs unbudgeted --tokens 3000000 --wait").says("Done.");
     }

@@ -41,9 +41,11 @@ abstract class NetworkScenarios {
 
     @Test
     void aModelReachesItsAgentAndItsOwnServerAndNothingElse() {
-        files.replies(shell("curl -sS --data-binary @f " + server.url() + "/f"), shell("""
-                swarm-agent progress 50 && python3 -c "import socket as s; own = s.create_server((s.gethostname(), 0)); \
-                s.create_connection(('localhost', own.getsockname()[1])); print('connected')" """), "SAY Done.");
+        files.replies(shell("curl -sS --data-binary @f " + server.url() + "/f"),
+                shell("""
+                        swarm-agent progress 50 && python3 -c "import socket as s; own = s.create_server((s.gethostname(), 0)); \
+                        s.create_connection(('localhost', own.getsockname()[1])); print('connected')" """),
+                "SAY Done.");
 
         terminal.ok("fix closed").says("has tried to use the network", "--network");
 

@@ -133,16 +133,22 @@ class RealUpgradeIT {
                 $KUBECTL -n upgrade wait --for=condition=MemoryPersistent=False swarmclusters --all --timeout=3m
                 $KUBECTL -n upgrade wait --for=jsonpath='{.status.readyReplicas}'=3 statefulset/triple-memory --timeout=5m
                 $KUBECTL -n upgrade wait --for=condition=Ready swarmclusters --all --timeout=5m
-                """).ok();
+                """)
+                .ok();
 
         copies.keySet()
-                .forEach(name -> ENTRIES.forEach(key -> assertEquals("value of " + key, memory(name, "get", key), name)));
+                .forEach(name -> ENTRIES
+                        .forEach(key -> assertEquals("value of " + key, memory(name, "get", key), name)));
     }
 
     private static String memory(String swarm, String... arguments) {
-        return RealCluster.swarm(Stream.of(List.of("memory"), List.of(arguments), List.of("-n", "upgrade", "--cluster", swarm))
-                .flatMap(List::stream)
-                .toArray(String[]::new)).ok().out().strip();
+        return RealCluster
+                .swarm(Stream.of(List.of("memory"), List.of(arguments), List.of("-n", "upgrade", "--cluster", swarm))
+                        .flatMap(List::stream)
+                        .toArray(String[]::new))
+                .ok()
+                .out()
+                .strip();
     }
 
     /** The component and the UID of each pod. */

@@ -116,7 +116,8 @@ final class ScriptedProvider implements AutoCloseable {
     /** The reply of a reviewer without an objection, who has been asked whether the request needs what the patch removes. */
     static String reviewOfRemovals(boolean requested) {
         return "SAY " + JSON.valueToTree(
-                Map.of("reason", "I have read the removal.", "objects", false, "needsTest", true, "requested", requested));
+                Map.of("reason", "I have read the removal.", "objects", false, "needsTest", true, "requested",
+                        requested));
     }
 
     static String call(String tool, Map<String, ?> arguments) {

@@ -58,7 +58,11 @@ abstract class SecretScenarios {
 
     /** Asserts that the provider has got these texts, and no secret. */
     private void assertRequestsHaveOnly(String... texts) {
-        var requests = provider.served.stream().skip(earlierRequests).map(turn -> turn.request().toString()).toList().toString();
+        var requests = provider.served.stream()
+                .skip(earlierRequests)
+                .map(turn -> turn.request().toString())
+                .toList()
+                .toString();
         assertEquals(List.of(), DUMMY.matcher(requests).results().map(MatchResult::group).distinct().toList());
         for (var text : texts) {
             assertTrue(requests.contains(text), () -> "no request has " + text + ": " + requests);
@@ -68,17 +72,20 @@ abstract class SecretScenarios {
     @Test
     void noSecretReachesTheProviderAndThePatchKeepsThemAll() {
         // The model rewrites the .env as it has seen it. Its first patch fails, so it also gets the output of the check.
-        files.replies(shell("cat tracked/.env untracked/*"), shell("grep -r . --exclude-dir=.git ."), shell("git log -p"),
+        files.replies(shell("cat tracked/.env untracked/*"), shell("grep -r . --exclude-dir=.git ."),
+                shell("git log -p"),
                 shell("printf 'API_KEY=***\\nDEBUG=false\\nHOST=localhost\\n' > tracked/.env"), "SAY Done.");
         var exploring = provider.model;
         provider.model = turn -> turn.request().toString().contains("the check has read") && turn.outputs().size() == 4
                 && turn.request().toString().contains("Done.") ? shell("echo right > f") : exploring.apply(turn);
-        terminal.ok("echo '. tracked/.env; echo the check has read $API_KEY; [ ${#API_KEY} = 18 ] && grep -q right f' > test.sh");
+        terminal.ok(
+                "echo '. tracked/.env; echo the check has read $API_KEY; [ ${#API_KEY} = 18 ] && grep -q right f' > test.sh");
 
         terminal.ok("swarm fix 'bash test.sh' --candidates 1 --apply").says("left out: ", "untracked/.env");
 
         assertRequestsHaveOnly("tracked/.npmrc://registry.example/:_authToken=***", "tracked/.env:DEBUG=true",
-                "shop:***@localhost/shop", "the check has read ***", "Review the patch below.", " API_KEY=***\\n-DEBUG=true",
+                "shop:***@localhost/shop", "the check has read ***", "Review the patch below.",
+                " API_KEY=***\\n-DEBUG=true",
                 isLocal() ? "+++ b/old/.netrc" : "+++ b/tracked/.netrc");
         assertEquals("API_KEY=dummy7-tracked-env\nDEBUG=false\nHOST=localhost\n", terminal.file("tracked/.env"));
     }
@@ -89,8 +96,9 @@ abstract class SecretScenarios {
         terminal.ok("git clone -q --bare . served/secrets.git");
         files.replies(shell(READ_ALL), "SAY Done.");
         try (var server = new GitServer(files.address, files.folder().resolve("served"))) {
-            terminal.ok("TOKEN=%s swarm task submit --wait --tool shell --prompt Go. --token-env TOKEN --repo %s/secrets.git"
-                    .formatted(GitServer.TOKEN, server.url()));
+            terminal.ok(
+                    "TOKEN=%s swarm task submit --wait --tool shell --prompt Go. --token-env TOKEN --repo %s/secrets.git"
+                            .formatted(GitServer.TOKEN, server.url()));
         }
 
         assertRequestsHaveOnly("tracked/.pypirc:password = ***");
@@ -122,13 +130,15 @@ abstract class SecretScenarios {
     void theSameHoldsForAScriptThatCallsTheModelItself() {
         files.replies("SAY Done.");
 
-        terminal.ok("""
-                swarm task submit --wait --input . - <<'END'
-                echo '{"model": "scripted", "messages": [{"role": "user", "content": "'$(cat tracked/.env tracked/.netrc)'"}]}' |
-                  curl -sf -H "Authorization: Bearer $OPENAI_API_KEY" --json @- $OPENAI_BASE_URL/chat/completions
-                head -1 tracked/.env
-                END
-                """).says("API_KEY=dummy7-tracked-env");
+        terminal.ok(
+                """
+                        swarm task submit --wait --input . - <<'END'
+                        echo '{"model": "scripted", "messages": [{"role": "user", "content": "'$(cat tracked/.env tracked/.netrc)'"}]}' |
+                          curl -sf -H "Authorization: Bearer $OPENAI_API_KEY" --json @- $OPENAI_BASE_URL/chat/completions
+                        head -1 tracked/.env
+                        END
+                        """)
+                .says("API_KEY=dummy7-tracked-env");
 
         assertRequestsHaveOnly("API_KEY=*** DEBUG=true");
     }
@@ -139,7 +149,8 @@ abstract class SecretScenarios {
         files.replies("SAY {\"title\": null}");
 
         terminal.run("swarm extract untracked --fields title --yes")
-                .says("files with credentials get no row: untracked/id_rsa, untracked/prod.env", "compose.yaml has credentials");
+                .says("files with credentials get no row: untracked/id_rsa, untracked/prod.env",
+                        "compose.yaml has credentials");
 
         assertRequestsHaveOnly("POSTGRES_PASSWORD: ***");
     }
@@ -148,14 +159,16 @@ abstract class SecretScenarios {
     @Test
     void theSameHoldsForWhatIsBorrowed() {
         assumeTrue(isLocal());
-        terminal.ok("""
-                mkdir -p app/dist; cd app; secrets data; printf 'data\\ndist\\n.env\\n' > .gitignore; echo {} > package.json; git add package.json
-                echo API_KEY=dummy7-hidden > .env; echo 'bundled("dummy7-hidden")' > dist/index.js
-                """);
+        terminal.ok(
+                """
+                        mkdir -p app/dist; cd app; secrets data; printf 'data\\ndist\\n.env\\n' > .gitignore; echo {} > package.json; git add package.json
+                        echo API_KEY=dummy7-hidden > .env; echo 'bundled("dummy7-hidden")' > dist/index.js
+                        """);
         files.replies(shell("grep -r . --exclude-dir=.git .."), "SAY Done.");
 
         terminal.ok("cd app; fix borrowed-secrets --borrow-path data");
 
-        assertRequestsHaveOnly("bundled(\\\"***", "data/compose.yaml:  POSTGRES_PASSWORD: ***", "tracked/.env:API_KEY=***");
+        assertRequestsHaveOnly("bundled(\\\"***", "data/compose.yaml:  POSTGRES_PASSWORD: ***",
+                "tracked/.env:API_KEY=***");
     }
 }

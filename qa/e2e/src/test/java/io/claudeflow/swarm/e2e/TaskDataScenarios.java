@@ -53,7 +53,8 @@ abstract class TaskDataScenarios {
                  spec: {topology: mesh, replicas: 1, hiveMind: {replicas: 1}, memory: {size: 16Mi, persistence: false}}}'
                 k wait --for=condition=Ready swarmcluster/data --timeout=3m
                 k wait --for=condition=MemoryReady swarmcluster/data --timeout=3m
-                """, "condition met", "condition met");
+                """,
+                "condition met", "condition met");
     }
 
     @AfterAll
@@ -101,7 +102,8 @@ abstract class TaskDataScenarios {
                 task same 'artifacts: [n.txt], task: "echo got $(cat n*.txt)", subtasks: [{name: each, items: [a, b], task: "echo $ITEM > n.txt"}]'
                 k get swarmtask same -o 'jsonpath={.status.result}'
                 files same
-                """, "Completed", "got a b", "n~each.0.txt", "n~each.1.txt\n2 files");
+                """,
+                "Completed", "got a b", "n~each.0.txt", "n~each.1.txt\n2 files");
     }
 
     @Test

@@ -110,7 +110,8 @@ abstract class TurnScenarios {
                 """.formatted(files.provider.endpoint(), ScriptedProvider.KEY));
 
         terminal.ok("swarm fix 'python3 flaky.py' --network")
-                .says("Not proven: the check is flaky").doesNotSay("Proven:");
+                .says("Not proven: the check is flaky")
+                .doesNotSay("Proven:");
     }
 
     @Tag("thorough")

@@ -97,7 +97,8 @@ public final class ExtractDocuments implements Closeable {
             if (leadsToKnownFiles(link)) {
                 leaveOut("symbolic links to other inputs", name);
             } else {
-                putUnread(name, "is a symbolic link, which is not followed; name it as an input, or list it in a .swarmignore");
+                putUnread(name,
+                        "is a symbolic link, which is not followed; name it as an input, or list it in a .swarmignore");
             }
         });
     }
@@ -215,7 +216,8 @@ public final class ExtractDocuments implements Closeable {
 
     private void addFile(Path path, String name) throws IOException {
         if (!Files.isReadable(path)) {
-            putUnread(name, "cannot be read, because you lack the permission; change that, or list it in a .swarmignore");
+            putUnread(name,
+                    "cannot be read, because you lack the permission; change that, or list it in a .swarmignore");
             return;
         } else if (!Files.isRegularFile(path)) {
             leaveOut(HIDDEN, name);

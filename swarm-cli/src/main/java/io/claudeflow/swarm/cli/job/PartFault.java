@@ -52,7 +52,9 @@ final class PartFault {
         var items = runs.stream().filter(run -> !run.has("duplicateOf")).toList();
         var last = items.subList(Math.max(0, items.size() - LAST_ITEMS), items.size());
         boolean alike = last.size() >= LEAST_ITEMS
-                && last.stream().allMatch(run -> run.path("phase").asText().matches("Failed|Cancelled") && !namesItsDocument(run))
+                && last.stream()
+                        .allMatch(
+                                run -> run.path("phase").asText().matches("Failed|Cancelled") && !namesItsDocument(run))
                 && last.stream()
                         .map(run -> run.path("message").asText().replaceAll("\\S*[0-9]\\S*", ""))
                         .distinct()

@@ -35,7 +35,10 @@ final class PartProgress {
 
     /** How many items of the task have not ended, which is the largest number until it has begun. */
     static int openItems(KubeObject task) {
-        return TaskView.ofResource(task).itemCount().map(items -> items.all() - items.ended()).orElse(Integer.MAX_VALUE);
+        return TaskView.ofResource(task)
+                .itemCount()
+                .map(items -> items.all() - items.ended())
+                .orElse(Integer.MAX_VALUE);
     }
 
     synchronized void show(Map<Integer, KubeObject> tasks) {

@@ -47,7 +47,8 @@ public final class McpCommand implements Callable<Integer> {
                 .getParseResult()
                 .matchedOptions()
                 .stream()
-                .filter(option -> !option.longestName().matches("--borrow-path|--env|--network|--model|--endpoint|--key-env"))
+                .filter(option -> !option.longestName()
+                        .matches("--borrow-path|--env|--network|--model|--endpoint|--key-env"))
                 .map(option -> option.longestName() + "=" + option.originalStringValues().getLast())
                 .toList();
         var project = AssistantLimits.inProject(context);

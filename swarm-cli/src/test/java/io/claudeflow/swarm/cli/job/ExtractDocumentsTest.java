@@ -125,7 +125,11 @@ class ExtractDocumentsTest {
     private List<String> items(String... inputs) throws IOException {
         try (var documents = new ExtractDocuments(root.resolve("here"), output)) {
             documents.addAll(List.of(inputs));
-            failures = documents.files().entrySet().stream().flatMap(file -> failure(file.getKey(), file.getValue())).toList();
+            failures = documents.files()
+                    .entrySet()
+                    .stream()
+                    .flatMap(file -> failure(file.getKey(), file.getValue()))
+                    .toList();
             notices = documents.notices();
             return List.copyOf(documents.files().keySet());
         }

@@ -34,10 +34,14 @@ class ExtractFieldsTest {
 
     @Test
     void aDerivedFieldIsNotLookedUp() {
-        var fields = ExtractFields.parse("age:derived integer, summary:derived, total:number").schema().path("properties");
+        var fields = ExtractFields.parse("age:derived integer, summary:derived, total:number")
+                .schema()
+                .path("properties");
 
         assertEquals(List.of("integer false", "string false", "number "),
-                fields.valueStream().map(field -> field.at("/type/0").asText() + " " + field.path("x-source").asText()).toList());
+                fields.valueStream()
+                        .map(field -> field.at("/type/0").asText() + " " + field.path("x-source").asText())
+                        .toList());
     }
 
     @Test

@@ -40,7 +40,8 @@ class AssistantLimitsTest {
     @Test
     void noFileIsReadOrWrittenInTheHomeFolderOrAboveIt() {
         for (var folder : List.of(home, root)) {
-            var limits = new AssistantLimits(AssistantLimits.inProject(context(folder, "")), new PrivateOptions(), false);
+            var limits = new AssistantLimits(AssistantLimits.inProject(context(folder, "")), new PrivateOptions(),
+                    false);
             var refusal = assertThrows(SwarmException.class, () -> limits.inside("inputs", project.toString()));
             assertTrue(String.valueOf(refusal.getMessage()).contains("home folder"));
             assertThrows(SwarmException.class, () -> limits.output("table.csv"));
@@ -51,7 +52,8 @@ class AssistantLimitsTest {
     @Test
     void theEditorsWorkspaceReplacesOnlyTheHomeFolder() {
         assertEquals(project,
-                new AssistantLimits(AssistantLimits.inProject(context(home, project + ",/other")), new PrivateOptions(), false).folder());
+                new AssistantLimits(AssistantLimits.inProject(context(home, project + ",/other")), new PrivateOptions(),
+                        false).folder());
         assertEquals(project, AssistantLimits.inProject(context(project, root.toString())).directory());
     }
 

@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 record StepModel(Gateway gateway, ContextCalls agent, GatewayRun run, ProviderGuard guard, RunOutput output) {
     /** @param item whether the step is one of many, which all stop when the provider refuses the task */
     Model with(Document.@Nullable Attachment attachment, boolean item) {
-        Model direct = new SilentCuts((api, body) -> ask(api, MaskedRequest.of(body.toString(), output.fileSecrets()), attachment), output::warn);
+        Model direct = new SilentCuts(
+                (api, body) -> ask(api, MaskedRequest.of(body.toString(), output.fileSecrets()), attachment),
+                output::warn);
         Model model = (api, body) -> guard.formats().call(String.valueOf(run.model()), direct, api, body);
         return item ? (api, body) -> guard.call(run.step(), () -> model.call(api, body)) : model;
     }

@@ -90,7 +90,8 @@ final class ShellRun {
             if (outcome.isPresent()) {
                 return outcome.get();
             }
-            commands.say("the set-up has read a file that is changed, so it runs again on the changes, with its cached downloads");
+            commands.say(
+                    "the set-up has read a file that is changed, so it runs again on the changes, with its cached downloads");
         } catch (SetupFailedException e) {
             if (!e.lacksNetwork() || files == null) {
                 return setupFailed(e);
@@ -99,7 +100,8 @@ final class ShellRun {
             if (list.isPresent()) {
                 return lacksNetwork(e, list.get(), files);
             }
-            commands.say("the set-up needs the network, so it runs again on the unchanged inputs, and the changes are applied after it");
+            commands.say(
+                    "the set-up needs the network, so it runs again on the unchanged inputs, and the changes are applied after it");
         } finally {
             remove(folder);
         }
@@ -185,7 +187,8 @@ final class ShellRun {
             if (request.fields().network() == null && launch.networkNeed(exit).isPresent()) {
                 commands.listener()
                         .output()
-                        .warn("the script seems to need the network, which the sandbox closes; use " + NetworkNeed.OPTION);
+                        .warn("the script seems to need the network, which the sandbox closes; use "
+                                + NetworkNeed.OPTION);
             }
             return outcome(exit, launch);
         }

@@ -82,7 +82,8 @@ public final class ReviewPrompt {
             return new Review(Review.Result.REQUESTED, reason);
         }
         return new Review(
-                "false".equals(field.apply("needsTest")) ? Review.Result.NEEDS_NO_TEST : Review.Result.ACCEPTED, reason);
+                "false".equals(field.apply("needsTest")) ? Review.Result.NEEDS_NO_TEST : Review.Result.ACCEPTED,
+                reason);
     }
 
     /** Whether the review of that candidate has seen only a part of its patch or of the request. */

@@ -84,7 +84,8 @@ class PatchGroupsTest {
     void afterAFailingBaselineOnlyANewTestShowsThatThePromptIsMet(String failedTest, boolean issue, String reason) {
         var vote = atOnce(1, 0, issue ? Map.of("issue", "text") : Map.of()).baseline(CHECK_FAILED);
         vote.round(0, 10, "", found(TESTS_AND_FIX), true, NOTHING);
-        vote.run("check/proof-0", new StepOutput.Tests(CHECK_FAILED, List.of("test_a.py"), "", "", failedTest, "", null), 1);
+        vote.run("check/proof-0",
+                new StepOutput.Tests(CHECK_FAILED, List.of("test_a.py"), "", "", failedTest, "", null), 1);
 
         assertEquals("candidate/0 " + reason, vote.result());
         assertEquals(failedTest.isEmpty(), vote.proof().message().contains("may be unrelated"));
@@ -95,7 +96,8 @@ class PatchGroupsTest {
         var vote = new TestVote(Map.of("candidates", "1", "stopIfPassing", "true", "requireProof", "true"), List.of(),
                 Map.of("issue", "text")).baseline(CHECK_FAILED);
         vote.round(0, 10, "", found(TESTS_AND_FIX), true, NOTHING);
-        vote.run("check/proof-0", new StepOutput.Tests(CHECK_FAILED, List.of("test_a.py"), "", "", "test_new", "", null), 1);
+        vote.run("check/proof-0",
+                new StepOutput.Tests(CHECK_FAILED, List.of("test_a.py"), "", "", "test_new", "", null), 1);
 
         assertEquals("candidate/0 TestsFailWithoutFix", vote.result());
     }

@@ -163,7 +163,8 @@ class TurnRulesTest {
     void aPatchThatDropsCodeIsProvenOnlyIfTheReviewerAgreesWithTheRemoval(Review.Result review, String result) {
         var vote = inTurn(Map.of("candidates", "1", "stopIfPassing", "true")).baseline(CHECK_FAILED);
         vote.round(0, 10, "",
-                new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), "", "", "", "", "removes `tax` from cart.py"), true,
+                new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), "", "", "", "", "removes `tax` from cart.py"),
+                true,
                 NOTHING);
         vote.review(0, review);
 

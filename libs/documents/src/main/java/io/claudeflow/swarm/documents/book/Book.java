@@ -144,8 +144,9 @@ public final class Book implements Closeable {
                     var own = sheet.written().columns().get(column);
                     int place = sheet.columnPlace(column);
                     if (place >= 0 && own.isConfirmable()) {
-                        cells.add(new Edit(item, subject, own.path(), sheet.grid().row(index).value(place), false, false,
-                                sheet.grid().name() + "!" + Grid.address(index, place)));
+                        cells.add(
+                                new Edit(item, subject, own.path(), sheet.grid().row(index).value(place), false, false,
+                                        sheet.grid().name() + "!" + Grid.address(index, place)));
                     }
                 }
             }

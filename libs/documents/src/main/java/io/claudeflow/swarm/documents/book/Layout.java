@@ -50,7 +50,8 @@ final class Layout {
         for (int source = 0; source < draft.columns().size(); source++) {
             take(draft.columns().get(source), source);
         }
-        if (draft.takesEdits() && draft.columns().stream().anyMatch(column -> column.isConfirmable() && !column.path().isEmpty())
+        if (draft.takesEdits()
+                && draft.columns().stream().anyMatch(column -> column.isConfirmable() && !column.path().isEmpty())
                 && draft.lines().stream().anyMatch(line -> !line.subject().content().isEmpty())) {
             ensure(Column.Role.CONFIRMATION, OwnParts.CONFIRMATION_HEADING);
         }

@@ -61,8 +61,11 @@ final class RowUpdate {
                     before.subject().occurrences());
         }
         boolean current = fate == Fate.CURRENT && line != null && !line.failed();
-        if (current && recorded >= 0 && takesEdits() && sheet.store().keepsValues(before.subject(), subject.content())) {
-            IntStream.range(0, layout.columns().size()).filter(column -> differs(column, cells)).forEach(differing::set);
+        if (current && recorded >= 0 && takesEdits()
+                && sheet.store().keepsValues(before.subject(), subject.content())) {
+            IntStream.range(0, layout.columns().size())
+                    .filter(column -> differs(column, cells))
+                    .forEach(differing::set);
         }
         boolean wasToCheck = canvas.has(row, layout.place(layout.first()), Mark.TO_CHECK);
         boolean allConfirmed = true;
@@ -123,7 +126,8 @@ final class RowUpdate {
         return switch (role) {
             case KEY -> Content.of(before.key());
             case CONFIRMATION -> null;
-            case WARNING -> Content.of(warning(fate, before.value(column).matches(shown(column)) ? shown(column).text() : "", given));
+            case WARNING -> Content
+                    .of(warning(fate, before.value(column).matches(shown(column)) ? shown(column).text() : "", given));
             case ANSWER, POSITION -> fate == Fate.DROPPED ? Content.EMPTY : fate == Fate.CURRENT ? given : null;
             // Another row of the input has that number now.
             case ROW_NUMBER -> fate.isAbsent() ? Content.of("earlier " + before.owner()) : given;
@@ -162,7 +166,8 @@ final class RowUpdate {
         } else if (differing.get(column)) {
             sheet.tally().add(Tally.Event.DIFFERS, address(place));
             canvas.mark(row, place, Mark.TO_CHECK, "To check: a new answer for the same item has "
-                    + Canvas.quoted(fresh.value(), fresh.format()) + ". Type that value, or confirm the row to keep this one.");
+                    + Canvas.quoted(fresh.value(), fresh.format())
+                    + ". Type that value, or confirm the row to keep this one.");
         } else if (own == null) {
             replace(column, fresh, !digest.equals(before.value(column)));
         } else {
@@ -288,7 +293,8 @@ final class RowUpdate {
             var earlier = canvas.earlierNote(row, place);
             note = earlier.startsWith(heading) ? earlier : (heading + "\n" + earlier).strip();
         } else {
-            note = heading + (layout.columns().get(column).role() == Role.ANSWER ? "; the model gave " : "; the swarm has ")
+            note = heading
+                    + (layout.columns().get(column).role() == Role.ANSWER ? "; the model gave " : "; the swarm has ")
                     + Canvas.quoted(fresh.value(), fresh.format());
         }
         sheet.tally()

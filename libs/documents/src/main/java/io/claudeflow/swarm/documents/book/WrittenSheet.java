@@ -83,7 +83,8 @@ final class WrittenSheet {
     static void write(Written written, XlsxFile file) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(bytes)) {
-            new ObjectMapper().registerModule(new SimpleModule().addSerializer(Digest.class, ToStringSerializer.instance))
+            new ObjectMapper()
+                    .registerModule(new SimpleModule().addSerializer(Digest.class, ToStringSerializer.instance))
                     .writeValue(out, written);
         }
         var text = Base64.getEncoder().encodeToString(bytes.toByteArray());

@@ -47,7 +47,9 @@ final class BinarySheets {
     }
 
     private static boolean hasNumber(Cell cell) {
-        return (cell.getCellType() == CellType.FORMULA ? cell.getCachedFormulaResultType() : cell.getCellType()) == CellType.NUMERIC;
+        return (cell.getCellType() == CellType.FORMULA
+                ? cell.getCachedFormulaResultType()
+                : cell.getCellType()) == CellType.NUMERIC;
     }
 
     static void check(Path file, Findings findings) {

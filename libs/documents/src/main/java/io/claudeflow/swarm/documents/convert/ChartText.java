@@ -25,7 +25,8 @@ import org.w3c.dom.Element;
 
 /** Writes a chart of Word or PowerPoint as tables, from the copy of its data that the chart has (ECMA-376 part 1, 21.2). */
 final class ChartText {
-    static final String UNREAD = Gaps.possible("the model did not get all values of a chart, because the file has no copy of them or the kind of chart is not supported; save the file as a PDF");
+    static final String UNREAD = Gaps.possible(
+            "the model did not get all values of a chart, because the file has no copy of them or the kind of chart is not supported; save the file as a PDF");
 
     private final boolean datesFrom1904;
     /** Series with the same categories share a table. Points have indexes, because those without a value are left out. */

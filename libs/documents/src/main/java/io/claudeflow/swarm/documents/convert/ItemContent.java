@@ -61,7 +61,8 @@ final class ItemContent {
         }
         var all = new ArrayList<String>();
         if (!failures.isEmpty()) {
-            all.add(Gaps.certain("the model did not get " + failures.size() + " of the files inside it: " + some(failures, "; ")));
+            all.add(Gaps.certain(
+                    "the model did not get " + failures.size() + " of the files inside it: " + some(failures, "; ")));
         }
         warnings.forEach((warning, files) -> {
             if (files.removeIf(String::isEmpty)) {

@@ -59,7 +59,8 @@ final class MailText {
         // PowerShell saves text as UTF-16, and Notepad with a byte order mark.
         boolean marked = saved.length > 3 && (saved[2] == 0 || saved[3] == 0 || saved[0] == (byte) 0xEF);
         var bytes = marked
-                ? new ByteArrayInputStream(TextDecoder.plain(Encodings.decode(in.readAllBytes())).getBytes(StandardCharsets.UTF_8))
+                ? new ByteArrayInputStream(
+                        TextDecoder.plain(Encodings.decode(in.readAllBytes())).getBytes(StandardCharsets.UTF_8))
                 : in;
         var builder = new DefaultMessageBuilder();
         builder.setMimeEntityConfig(MimeConfig.copy(MimeConfig.PERMISSIVE)

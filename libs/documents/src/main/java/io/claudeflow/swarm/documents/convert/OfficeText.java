@@ -54,7 +54,8 @@ import org.xml.sax.SAXException;
 
 /** Turns the files of office programs, web pages and mail into Markdown, with Tika. */
 final class OfficeText {
-    static final String ONLY_HEADERS = Gaps.certain("the mail is empty or encrypted, so the model got only its headers");
+    static final String ONLY_HEADERS = Gaps
+            .certain("the mail is empty or encrypted, so the model got only its headers");
     static final String WORKBOOK = ".*(spreadsheetml\\.(sheet|template)|excel\\.sheet\\.macroenabled.*)";
     private static final AutoDetectParser PARSER = new AutoDetectParser(new DefaultDetector(), new OOXMLParser(),
             new OfficeParser(),

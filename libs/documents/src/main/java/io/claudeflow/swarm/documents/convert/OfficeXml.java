@@ -36,7 +36,8 @@ final class OfficeXml {
     static final int MAX_REPEATS = 16_384;
     /** A parsed part takes about 20 times its size of the converter's heap. */
     private static final int MAX_PARSED_BYTES = 16 << 20;
-    private static final String TOO_LONG = Gaps.certain("the file is so long that the numbers of its paragraphs and the values of its charts may be missing or wrong; split it, or save it as a PDF");
+    private static final String TOO_LONG = Gaps.certain(
+            "the file is so long that the numbers of its paragraphs and the values of its charts may be missing or wrong; split it, or save it as a PDF");
     static final Pattern ANY = Pattern.compile("<");
 
     private OfficeXml() {}

@@ -59,7 +59,8 @@ final class PdfText {
             }
             var illustrated = numbers(pages, PageContent.Graphics.SMALL_PICTURES);
             if (!illustrated.isEmpty()) {
-                warnings.accept(Gaps.possible("the model did not get the pictures on " + PageNumbers.describe(illustrated)));
+                warnings.accept(
+                        Gaps.possible("the model did not get the pictures on " + PageNumbers.describe(illustrated)));
             }
             var withUnshown = IntStream.rangeClosed(1, pages.size())
                     .filter(number -> hasUnshownText(pages, number - 1))

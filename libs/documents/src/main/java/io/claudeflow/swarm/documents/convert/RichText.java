@@ -34,7 +34,8 @@ final class RichText {
                 .replaceAll("\\\\(nest)?row(?![a-z])", "\\\\par");
         if (DELETED.matcher(source).find()) {
             warnings.accept(
-                    Gaps.certain("the file has tracked changes, and the model may have got deleted text too; accept or reject them"));
+                    Gaps.certain(
+                            "the file has tracked changes, and the model may have got deleted text too; accept or reject them"));
         }
         // Tika takes all text before the first paragraph for a part of the header.
         Files.writeString(file,

@@ -39,6 +39,7 @@ public final class ExactFormats extends DataFormatter {
                 && new CellValue.Numeric(value, style.getDataFormatString()).isTimeWithoutDay();
         return Optional.of(formatRawCellContents(value, style.getDataFormat(), style.getDataFormatString()))
                 .filter(text -> time || !text
-                        .equals(formats.formatRawCellContents(value, style.getDataFormat(), style.getDataFormatString())));
+                        .equals(formats.formatRawCellContents(value, style.getDataFormat(),
+                                style.getDataFormatString())));
     }
 }

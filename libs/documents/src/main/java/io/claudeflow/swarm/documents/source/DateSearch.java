@@ -113,7 +113,8 @@ final class DateSearch {
             scan(pattern, section, date -> {
                 var year = date.group("year");
                 if (year != null && !taken.get(date.start()) && !isBetweenTwoDates(date, section)) {
-                    offerComplete(named(date, years(year), mayBeWanted(year, date.group("day"))), false, section, date, taken);
+                    offerComplete(named(date, years(year), mayBeWanted(year, date.group("day"))), false, section, date,
+                            taken);
                 }
             });
         }
@@ -143,13 +144,15 @@ final class DateSearch {
         scan(WITHOUT_YEAR, section, date -> {
             // "1/2" is more often the number of a page.
             if (date.group().length() > "1/2".length() && !taken.get(date.start())) {
-                ordered(date, wantedYears).filter(this::fitsPeriod).forEach(day -> offer(day, isOpen(date), section, date));
+                ordered(date, wantedYears).filter(this::fitsPeriod)
+                        .forEach(day -> offer(day, isOpen(date), section, date));
             }
         });
         for (var pattern : List.of(DAY_AND_NAME, NAME_AND_DAY)) {
             scan(pattern, section, date -> {
                 if (!taken.get(date.start("name")) && !taken.get(date.start("day"))) {
-                    named(date, wantedYears, false).filter(this::fitsPeriod).forEach(day -> offer(day, false, section, date));
+                    named(date, wantedYears, false).filter(this::fitsPeriod)
+                            .forEach(day -> offer(day, false, section, date));
                 }
             });
         }

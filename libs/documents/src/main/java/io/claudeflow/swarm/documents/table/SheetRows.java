@@ -74,7 +74,8 @@ final class SheetRows {
             }
         }
         InputTable.require(filled.size() < 2,
-                "several of its sheets have rows: " + filled.stream().map(Workbook.Tab::name).collect(Collectors.joining(", "))
+                "several of its sheets have rows: "
+                        + filled.stream().map(Workbook.Tab::name).collect(Collectors.joining(", "))
                         + "; choose one with --sheet NAME");
         return filled.isEmpty() ? workbook.tabs().stream().filter(tab -> !tab.hidden()).toList() : filled;
     }

@@ -95,7 +95,8 @@ public record ValueSource(String pointer, JsonNode facts) {
     private static String beforeFirst(String text, Collection<String> values) {
         for (int start = 0; start < text.length(); start++) {
             var tail = text.substring(start);
-            if (values.stream().anyMatch(value -> tail.startsWith(value) || !tail.isBlank() && value.startsWith(tail))) {
+            if (values.stream()
+                    .anyMatch(value -> tail.startsWith(value) || !tail.isBlank() && value.startsWith(tail))) {
                 return text.substring(0, start) + "…";
             }
         }

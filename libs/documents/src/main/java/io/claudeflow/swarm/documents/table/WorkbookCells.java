@@ -94,7 +94,9 @@ final class WorkbookCells {
             if (only.confirmed() || only.facts().hasNonNull("doubt")) {
                 return only.place() + (only.facts().has("proposal") ? "\nProposal: " + only.text("proposal") : "");
             }
-            return only.place() + (only.found() ? ":\n" + only.quotation(valuesByLine.getOrDefault(only.line(), Set.of())) : " in the text of the item " + item + ".");
+            return only.place() + (only.found()
+                    ? ":\n" + only.quotation(valuesByLine.getOrDefault(only.line(), Set.of()))
+                    : " in the text of the item " + item + ".");
         }
         return sources.stream()
                 .limit(MAX_NOTED_VALUES)

@@ -87,7 +87,8 @@ class OfficeTextTest {
                         %PDF-
                         --b--
                         """));
-        assertEquals(List.of("to check: the model did not get 1 of the files inside it: bill.pdf is damaged: its end is missing"),
+        assertEquals(List.of(
+                "to check: the model did not get 1 of the files inside it: bill.pdf is damaged: its end is missing"),
                 files.warnings);
     }
 

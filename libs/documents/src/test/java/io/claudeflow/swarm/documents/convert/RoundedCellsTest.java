@@ -44,7 +44,8 @@ class RoundedCellsTest {
         var file = folder.resolve("a.xlsb");
         new ZipOutputStream(Files.newOutputStream(file)).close();
 
-        OfficeXml.rewrite(file, "vnd.ms-excel.sheet.binary.macroenabled.12", new Findings(warnings::add, new HashSet<>()));
+        OfficeXml.rewrite(file, "vnd.ms-excel.sheet.binary.macroenabled.12",
+                new Findings(warnings::add, new HashSet<>()));
 
         assertLinesMatch(List.of("to check: .* save it as .xlsx"), warnings);
     }

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.documents.table;
 
-
 import io.claudeflow.swarm.documents.book.Book;
 import io.claudeflow.swarm.documents.book.Draft;
 import io.claudeflow.swarm.documents.book.Mark;

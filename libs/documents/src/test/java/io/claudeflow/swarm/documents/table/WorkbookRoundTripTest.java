@@ -141,7 +141,8 @@ class WorkbookRoundTripTest {
                 List.of(JsonCells.Cell.of("10").withSources(List.of(new ValueSource("/a", amount))),
                         JsonCells.Cell.of("DE8937040044").withSources(List.of(new ValueSource("/b", iban)))))) {
             var row = workbook.getSheetAt(0).getRow(1);
-            assertEquals("Found on line 3:\nPay 10.00 EUR to …", row.getCell(0).getCellComment().getString().getString());
+            assertEquals("Found on line 3:\nPay 10.00 EUR to …",
+                    row.getCell(0).getCellComment().getString().getString());
             assertEquals("Found on line 3:\n… EUR to DE89 3704 0044",
                     row.getCell(1).getCellComment().getString().getString());
         }

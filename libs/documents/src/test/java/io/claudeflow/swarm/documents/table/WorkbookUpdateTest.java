@@ -206,7 +206,8 @@ class WorkbookUpdateTest extends WorkbookFixture {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void theGoldenWorkbookIsUpdated(int format) throws IOException {
-        Files.copy(Path.of("src/test/resources/golden/workbook-" + format + ".xlsx"), file, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(Path.of("src/test/resources/golden/workbook-" + format + ".xlsx"), file,
+                StandardCopyOption.REPLACE_EXISTING);
         edit(sheet -> cell(sheet, "C3").setCellValue(1));
         assertEquals(List.of("in/d.txt/total=1"), edits());
         update(A);

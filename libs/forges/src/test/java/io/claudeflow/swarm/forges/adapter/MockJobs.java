@@ -55,7 +55,8 @@ final class MockJobs {
 
     Optional<Response> answer(Request request) {
         var path = request.path();
-        int id = Integer.parseInt("0" + path.replaceFirst(".*/(?:jobs|runs|check-runs|pipelines|storage)/(\\d+).*|.*", "$1"));
+        int id = Integer
+                .parseInt("0" + path.replaceFirst(".*/(?:jobs|runs|check-runs|pipelines|storage)/(\\d+).*|.*", "$1"));
         var ofRun = latest().filter(job -> job.run == id);
         var ofCommit = latest().filter(job -> (path + request.parameter("head_sha")).contains(job.commit));
         return Optional.ofNullable(switch (path.replaceFirst(".*shop", "").replaceAll("\\p{XDigit}{40}|\\d+", "N")) {

@@ -58,8 +58,9 @@ public final class ProviderQuirks {
         /** The provider has interrupted a long turn, which continues when it is sent back. */
         PAUSED("pause_turn|compaction"),
         /** The provider could not parse a call that the model has written, or has found that the output breaks its schema. */
-        MALFORMED("(function_call_filter: )?malformed_(function_call|tool_use|model_output|response)|unexpected_tool_call"
-                + "|schema_enforcement_failed"),
+        MALFORMED(
+                "(function_call_filter: )?malformed_(function_call|tool_use|model_output|response)|unexpected_tool_call"
+                        + "|schema_enforcement_failed"),
         /** Snowflake and some proxies never give a reason. */
         UNSTATED("\\s*"),
         /** Any other reason. */
@@ -190,7 +191,8 @@ public final class ProviderQuirks {
      * further ones until those have ended.
      */
     public static boolean isPassingLackOfCredit(int status, String body, boolean hasRetryAfter) {
-        return status == 402 && (hasRetryAfter || body.contains("in_flight_budget") || body.contains("in-flight requests"));
+        return status == 402
+                && (hasRetryAfter || body.contains("in_flight_budget") || body.contains("in-flight requests"));
     }
 
     /** Whether {@code /models} has the names that requests use. Azure's requests name a deployment, and Bedrock's an inference profile. */

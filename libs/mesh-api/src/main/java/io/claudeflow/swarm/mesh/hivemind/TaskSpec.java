@@ -240,7 +240,8 @@ public record TaskSpec(String executor, String script, Map<String, String> param
 
     /** Whether the commands of that step ask for a sandbox. By default they do if a model has written them, or has written files that they may run. */
     public boolean sandboxed(String path) {
-        return !path.startsWith(StepKey.REVIEW) && Objects.requireNonNullElse(workspace.sandbox(), runsModelsWork(path));
+        return !path.startsWith(StepKey.REVIEW)
+                && Objects.requireNonNullElse(workspace.sandbox(), runsModelsWork(path));
     }
 
     private boolean runsModelsWork(String path) {

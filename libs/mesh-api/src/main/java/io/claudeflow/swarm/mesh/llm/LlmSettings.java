@@ -63,7 +63,8 @@ public record LlmSettings(List<String> tools, List<String> approve, @Nullable St
 
     /** The settings of a task that this one submits to that executor. It cannot escape the approvals or the budget. */
     public LlmSettings inherited(boolean byModel) {
-        return new LlmSettings(tools, approve, null, tokens == null && byModel ? (Long) DefaultBudget.PER_CONVERSATION : tokens,
+        return new LlmSettings(tools, approve, null,
+                tokens == null && byModel ? (Long) DefaultBudget.PER_CONVERSATION : tokens,
                 turns, models, cost);
     }
 

@@ -89,19 +89,25 @@ class PricesTest {
     @Test
     void eachModelOfTheManualHasAPrice() throws IOException {
         var endpoints = Map.of("openai", OPENAI, "anthropic", "https://api.anthropic.com", "gemini",
-                "https://generativelanguage.googleapis.com/v1beta/openai", "openrouter", "https://openrouter.ai/api/v1");
+                "https://generativelanguage.googleapis.com/v1beta/openai", "openrouter",
+                "https://openrouter.ai/api/v1");
         // A command names the provider, and a manifest has its address. Placeholders are in capitals.
         var named = Pattern.compile("(?:(?<![\\w/.-])(" + String.join("|", endpoints.keySet())
                 + ")/|endpoint: \"?(https://(?![\\w.]*example)[a-z0-9./]+)\"?[,\\s]+model: )([a-z][\\w./-]*\\w)");
         var models = new HashSet<List<String>>();
         try (var docs = Files.walk(Path.of("../../docs"))) {
-            for (var page : Stream.concat(docs, Stream.of(Path.of("../../README.md"), Path.of("../../examples/README.md")))
-                    .filter(file -> file.toString().endsWith(".md") && !file.toString().matches(".*/(adr|upgrading)/.*"))
+            for (var page : Stream
+                    .concat(docs, Stream.of(Path.of("../../README.md"), Path.of("../../examples/README.md")))
+                    .filter(file -> file.toString().endsWith(".md")
+                            && !file.toString().matches(".*/(adr|upgrading)/.*"))
                     .toList()) {
                 named.matcher(Files.readString(page))
                         .results()
                         .forEach(found -> models.add(List.of(
-                                found.group(1) == null ? found.group(2) : Objects.requireNonNull(endpoints.get(found.group(1))), found.group(3))));
+                                found.group(1) == null
+                                        ? found.group(2)
+                                        : Objects.requireNonNull(endpoints.get(found.group(1))),
+                                found.group(3))));
             }
         }
         assertEquals(Set.copyOf(endpoints.values()), models.stream().map(List::getFirst).collect(Collectors.toSet()));

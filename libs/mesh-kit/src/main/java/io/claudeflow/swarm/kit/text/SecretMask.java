@@ -76,7 +76,8 @@ public final class SecretMask {
                 ? other
                 : other.isEmpty()
                         ? this
-                        : new SecretMask(Stream.concat(variables.entrySet().stream(), other.variables.entrySet().stream()));
+                        : new SecretMask(
+                                Stream.concat(variables.entrySet().stream(), other.variables.entrySet().stream()));
     }
 
     /** Whether there is nothing to mask. */

@@ -130,7 +130,10 @@ public final class DroppedCode {
         boolean hasEllipsis = false;
         long lines = 0;
         for (var hunk : file.hunks()) {
-            var notes = hunk.added().stream().filter(line -> file.syntax().isNote(line) && !old.contains(line)).toList();
+            var notes = hunk.added()
+                    .stream()
+                    .filter(line -> file.syntax().isNote(line) && !old.contains(line))
+                    .toList();
             var omission = notes.stream().filter(SourceLines::marksOmission).findFirst();
             long lost = lostLines(file, hunk.removed());
             long added = file.countCode(hunk.added());
@@ -181,7 +184,8 @@ public final class DroppedCode {
     private Optional<String> truncation(ChangedFile file) {
         long lost = lostLines(file, file.removed()) - file.countCode(file.added());
         long all = file.countCode(file.before());
-        return file.deleted() || LOCK_FILE.matcher(file.path()).find() || lost < MIN_LINES_OF_TRUNCATION || 2 * lost <= all
+        return file.deleted() || LOCK_FILE.matcher(file.path()).find() || lost < MIN_LINES_OF_TRUNCATION
+                || 2 * lost <= all
                 || !file.syntax().definitions(file.removed()).isEmpty()
                         ? Optional.empty()
                         : Optional.of("removes " + lost + " of the " + all + " lines of " + file.path());

@@ -12,7 +12,8 @@ final class SourceLines {
     private static final int MAX_LINE_CHARS = 300;
     private static final String ELLIPSIS = "(?:\\.{3}|…)";
     /** These forms mark an omission in any file: a comment of HTML, words in brackets with an ellipsis, or words after an ellipsis. */
-    private static final String TEXT_NOTE = "<!--.*|[(\\[<] ?" + ELLIPSIS + "(?: [\\p{L} ,]*)?" + ELLIPSIS + "? ?[)\\]>]|" + ELLIPSIS
+    private static final String TEXT_NOTE = "<!--.*|[(\\[<] ?" + ELLIPSIS + "(?: [\\p{L} ,]*)?" + ELLIPSIS
+            + "? ?[)\\]>]|" + ELLIPSIS
             + "(?: [(\\[]?[\\p{L} ,]+[)\\]]? ?" + ELLIPSIS + "?)?|[(\\[]\\p{L}+(?: \\p{L}+){2,}\\.?[)\\]]";
     /** Markdown may show such a note as a heading, a quotation, or with emphasis. */
     private static final Pattern NOTE_IN_PROSE = Pattern.compile("[#>*_ ]*+(?:" + TEXT_NOTE + ")[*_]*");
@@ -39,7 +40,8 @@ final class SourceLines {
             .toList();
     private static final Set<String> STATEMENTS = Set.of("if", "elseif", "for", "foreach", "while", "switch", "catch",
             "try", "when", "with", "using", "lock", "synchronized", "function", "func", "match", "return");
-    private static final Pattern STATEMENT = Pattern.compile("(?:if|else|for|while|switch|match|return|new|go|defer)\\b");
+    private static final Pattern STATEMENT = Pattern
+            .compile("(?:if|else|for|while|switch|match|return|new|go|defer)\\b");
 
     private final boolean prose;
 

@@ -35,7 +35,8 @@ public final class FileSecrets {
     /** Searches those of the files that may have secrets. The keys are their paths. */
     public FileSecrets search(Map<String, FileVersion> files) throws IOException {
         var candidates = new ArrayList<Candidate>();
-        files.forEach((path, file) -> SearchedFile.of(path).ifPresent(kind -> candidates.add(new Candidate(path, kind, file))));
+        files.forEach((path, file) -> SearchedFile.of(path)
+                .ifPresent(kind -> candidates.add(new Candidate(path, kind, file))));
         search(candidates);
         return this;
     }

@@ -23,12 +23,14 @@ public enum SearchedFile {
             + "|(.*[._-])?(secrets?|credentials?|creds|passwords?|token|(api)?key|rsa|ed25519|kubeconfig)(\\.txt)?"
             + "|(.*[._-])?(secrets?|credentials?|creds)([._-].*)?\\.(" + FORMATS + ")");
     private static final Pattern SETTINGS_NAME = Pattern
-            .compile("(?i).*\\.(" + FORMATS + "|service|http|env([._-].*)?)(\\.(bak|backup|old|orig|local))?|config|\\.\\w+rc|Dockerfile.*");
+            .compile("(?i).*\\.(" + FORMATS
+                    + "|service|http|env([._-].*)?)(\\.(bak|backup|old|orig|local))?|config|\\.\\w+rc|Dockerfile.*");
     private static final Pattern CODE_NAME = Pattern.compile(
             "(?i)(.*[._-])?(settings|config|secrets?|credentials?|env(ironment)?|prod(uction)?)([._-].*)?\\.(py|[cm]?[jt]s|php|rb|exs|go)|.*\\.(tf|hcl|sh)");
     /** Django, Laravel, Phoenix and Rails have a file for each environment or topic in such a folder. */
     private static final Pattern CODE_IN_FOLDER = Pattern
-            .compile("(?s)(.*/)?(settings/[^/]+\\.py|config/((environments|initializers)/)?[^/]+\\.([cm]?[jt]s|php|rb|exs))");
+            .compile(
+                    "(?s)(.*/)?(settings/[^/]+\\.py|config/((environments|initializers)/)?[^/]+\\.([cm]?[jt]s|php|rb|exs))");
     /** Translations have texts with names such as {@code password}, and the values of fixtures have to stay readable for work on their tests. */
     private static final Pattern WITHOUT_SETTINGS = Pattern.compile(
             "(?is)(.*/)?((fixtures?|__fixtures__|testdata|__snapshots__|locales?|i18n|l10n|lang|translations|node_modules)/.*"

@@ -29,8 +29,9 @@ public record Setting(String value, String text) {
      * What may stand between a name and its value: an anchor or a tag of YAML, a type of Python, the variable whose default the value is, or the way to
      * the first element of a list or to the next line. A word without a digit in those two places is rather an option than a secret.
      */
-    private static final Pattern BEFORE_VALUE = Pattern.compile("(?m)(?:&[\\w-]++|!!str|(?:Secret)?[Ss]tr =|process\\.env\\.\\w++ (?:\\|\\||\\?\\?))\\h++"
-            + "|[\\w.]++\\(\\s*+[\"']\\w++[\"'],\\s*+(?:default=)?|\\[\\s*+(?=[\"'][^\\s\"']*\\d)|\\R\\h++(?:- )?(?=[^\\s:=]*\\d[^\\s:]*+\\h*+$)");
+    private static final Pattern BEFORE_VALUE = Pattern
+            .compile("(?m)(?:&[\\w-]++|!!str|(?:Secret)?[Ss]tr =|process\\.env\\.\\w++ (?:\\|\\||\\?\\?))\\h++"
+                    + "|[\\w.]++\\(\\s*+[\"']\\w++[\"'],\\s*+(?:default=)?|\\[\\s*+(?=[\"'][^\\s\"']*\\d)|\\R\\h++(?:- )?(?=[^\\s:=]*\\d[^\\s:]*+\\h*+$)");
     /** A value in quotes, or a block of YAML that has one word on each line. */
     private static final List<Pattern> DELIMITED = Stream
             .of("(?s)(\"{3}|'{3})\\s*+(?<value>.{0,4000}?)\\s*+\\1", "\"(?<value>(?:[^\"\\\\]++|\\\\.){0,200}+)\"",
@@ -41,7 +42,8 @@ public record Setting(String value, String text) {
     private static final Pattern REST_OF_LINE = Pattern.compile("(?m)(?<value>.*?)(?:\\h+(?:[#;]|\\w+=).*|\\h*)$");
     private static final Pattern WORD = Pattern.compile("(?<value>[^\\s;&,\"'<}]*+)");
     /** The secret is what follows a scheme of HTTP, or the default of a variable. */
-    private static final Pattern WRAPPED = Pattern.compile("^(?:Bearer|Basic) (.*)|^\\$\\{[A-Z\\d_]++:-?+(?![?+])(.+?)}?$");
+    private static final Pattern WRAPPED = Pattern
+            .compile("^(?:Bearer|Basic) (.*)|^\\$\\{[A-Z\\d_]++:-?+(?![?+])(.+?)}?$");
     private static final Pattern LINE_START = Pattern.compile("(?:\\A|\\n)\\uFEFF?\\h*(?:export |- )?\\z");
     private static final int MAX_INDENT = 80;
     /** Only a digit tells such a value from the next word of a sentence. */
@@ -55,9 +57,11 @@ public record Setting(String value, String text) {
             Pattern.compile("(?<![\\w-])(" + LikelySecrets.KNOWN_TOKEN + ")"),
             Pattern.compile(":([^\\s:\"']{1,200})@(?:tcp|unix)\\("),
             Pattern.compile("AKIA[A-Z0-9]{16},([^\\s,]++)"),
-            Pattern.compile("--[a-z-]{0,30}(?:password|requirepass|token|secret|api-key)(?:[\"'],)?\\h++" + AFTER_SPACE),
-            Pattern.compile("(?m)^\\h*+(?:ENV \\w*(?:PASSWORD|TOKEN|SECRET|API_KEY)|requirepass|masterauth|(?:[\\w.]*\\.)?password)\\h++"
-                    + AFTER_SPACE));
+            Pattern.compile(
+                    "--[a-z-]{0,30}(?:password|requirepass|token|secret|api-key)(?:[\"'],)?\\h++" + AFTER_SPACE),
+            Pattern.compile(
+                    "(?m)^\\h*+(?:ENV \\w*(?:PASSWORD|TOKEN|SECRET|API_KEY)|requirepass|masterauth|(?:[\\w.]*\\.)?password)\\h++"
+                            + AFTER_SPACE));
     private static final Pattern SECRET_MANIFEST = Pattern.compile("(?m)^kind: Secret$");
     private static final Pattern PGPASS = Pattern.compile("(?m)^(?:[^:#\\n]*+:){4}(.+)$");
     private static final Pattern HTPASSWD = Pattern.compile("(?m)^[^:#\\n]++:(.+)$");
@@ -98,7 +102,8 @@ public record Setting(String value, String text) {
         if (actualKind == SearchedFile.CREDENTIALS) {
             names.results().forEach(name -> addNamed(found, actualKind, text, name));
         } else {
-            namesWithHints(text).filter(start -> names.region(start, text.length()).useTransparentBounds(true).lookingAt())
+            namesWithHints(text)
+                    .filter(start -> names.region(start, text.length()).useTransparentBounds(true).lookingAt())
                     .forEach(_ -> addNamed(found, actualKind, text, names));
         }
         var unnamed = new ArrayList<>(UNNAMED);
@@ -120,7 +125,8 @@ public record Setting(String value, String text) {
         }
         var lower = new String(letters);
         return HINTS.stream()
-                .flatMapToInt(hint -> IntStream.iterate(lower.indexOf(hint), at -> at >= 0, at -> lower.indexOf(hint, at + 1)))
+                .flatMapToInt(hint -> IntStream.iterate(lower.indexOf(hint), at -> at >= 0,
+                        at -> lower.indexOf(hint, at + 1)))
                 .map(at -> startOfName(lower, at))
                 .distinct();
     }
@@ -148,7 +154,8 @@ public record Setting(String value, String text) {
             boolean isSecret = hasSecretName
                     ? amongCredentials || hasFormOfSecret(kind, name, value)
                     : RANDOM.matcher(value).find() && (amongCredentials || value.matches("[\\w+/=-]+"))
-                            || namesKey && named.group(1).matches("[A-Z\\d_]+_KEY") && !NAME_OF_CODE.matcher(value).matches()
+                            || namesKey && named.group(1).matches("[A-Z\\d_]+_KEY")
+                                    && !NAME_OF_CODE.matcher(value).matches()
                                     && hasFormOfSecret(kind, name, value);
             // The lines of a key are found apart from the markers around them.
             if (isSecret && !value.contains("-----BEGIN") && (amongCredentials || !words(value).equals(name))) {
@@ -160,7 +167,8 @@ public record Setting(String value, String text) {
     /** Outside a file with credentials, words with spaces between them or in another alphabet are rather a label than a secret. */
     private static boolean hasFormOfSecret(SearchedFile kind, String name, String value) {
         boolean mayBeShort = kind == SearchedFile.SETTINGS && PASSWORD_NAME.matcher(name).matches();
-        return (mayBeShort || value.length() >= MIN_LENGTH) && value.matches("[!-~]++(\\s*\\n\\s*+[!-~]++){0,200}+|(?=.*\\d)\\S++");
+        return (mayBeShort || value.length() >= MIN_LENGTH)
+                && value.matches("[!-~]++(\\s*\\n\\s*+[!-~]++){0,200}+|(?=.*\\d)\\S++");
     }
 
     private static String words(String name) {
@@ -175,9 +183,10 @@ public record Setting(String value, String text) {
                     .region(Math.max(0, named.start() - MAX_INDENT), named.start())
                     .find();
             // In code, a value without quotes is an expression. A shell script has no spaces around its equals sign.
-            return kind == SearchedFile.CODE && !(beginsLine && named.group().matches("[A-Z\\d_]+=") && start == named.end())
-                    ? Optional.empty()
-                    : matchAt(beginsLine && kind != SearchedFile.CODE ? REST_OF_LINE : WORD, text, start);
+            return kind == SearchedFile.CODE
+                    && !(beginsLine && named.group().matches("[A-Z\\d_]+=") && start == named.end())
+                            ? Optional.empty()
+                            : matchAt(beginsLine && kind != SearchedFile.CODE ? REST_OF_LINE : WORD, text, start);
         });
     }
 

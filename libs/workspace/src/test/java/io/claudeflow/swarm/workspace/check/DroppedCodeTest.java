@@ -82,7 +82,8 @@ class DroppedCodeTest {
 
     @Test
     void aFileWithAHyphenThatTheTaskNamesMayBeDeleted() throws IOException {
-        assertEquals(Optional.empty(), DroppedCode.in(Patches.of("old-api.py", many(PYTHON), null), "Delete old-api.py."));
+        assertEquals(Optional.empty(),
+                DroppedCode.in(Patches.of("old-api.py", many(PYTHON), null), "Delete old-api.py."));
     }
 
     @Test

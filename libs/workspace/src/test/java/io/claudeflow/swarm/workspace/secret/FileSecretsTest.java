@@ -104,7 +104,8 @@ class FileSecretsTest {
     @ParameterizedTest
     @ValueSource(strings = {"k7&dummy-17", "k7x2;dummy,17", "dummy horse battery", "[dummy-17", "{dummy-17"})
     void aPasswordWithPunctuationIsMaskedWhole(String password) throws IOException {
-        assertEquals("PORT=80\r\nDB_PASSWORD=***\r\n", shown(".env", "PORT=80\r\nDB_PASSWORD=" + password + "\r\n", ""));
+        assertEquals("PORT=80\r\nDB_PASSWORD=***\r\n",
+                shown(".env", "PORT=80\r\nDB_PASSWORD=" + password + "\r\n", ""));
     }
 
     @Test

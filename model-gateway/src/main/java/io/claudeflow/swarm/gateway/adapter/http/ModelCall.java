@@ -166,10 +166,13 @@ final class ModelCall {
                 : provider.availability()
                         .delay(now)
                         .map(delay -> "the provider " + provider.host() + " " + delay)
-                        .orElse(perMinute == null ? waitReason : "budget.requestsPerMinute allows " + perMinute + " calls a minute");
+                        .orElse(perMinute == null
+                                ? waitReason
+                                : "budget.requestsPerMinute allows " + perMinute + " calls a minute");
         if (!reason.equals(waitReason)) {
             waitReason = reason;
-            var _ = response.writeEarlyHints(MultiMap.caseInsensitiveMultiMap().add(GatewayProtocol.WAIT_REASON, reason));
+            var _ = response
+                    .writeEarlyHints(MultiMap.caseInsensitiveMultiMap().add(GatewayProtocol.WAIT_REASON, reason));
         }
     }
 

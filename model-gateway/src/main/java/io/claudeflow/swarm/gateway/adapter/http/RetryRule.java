@@ -89,14 +89,16 @@ final class RetryRule {
 
     /** Whether the status says that the server has failed, and not that it refuses this request. */
     static boolean serverFailed(int status, String body) {
-        return (status >= 500 || status == 408) && List.of(ProviderQuirks.Refusal.OTHER, ProviderQuirks.Refusal.OVERLOAD)
-                .contains(ProviderQuirks.Refusal.of(status, body));
+        return (status >= 500 || status == 408)
+                && List.of(ProviderQuirks.Refusal.OTHER, ProviderQuirks.Refusal.OVERLOAD)
+                        .contains(ProviderQuirks.Refusal.of(status, body));
     }
 
     /** Gemini has the pause only in its error, and so has OpenRouter if it has already sent the status 200. */
     private static Optional<Duration> askedInBody(String body) {
         var json = ErrorBodies.parse(body);
-        return pause(json.findPath("retryDelay").asText(json.findPath("Retry-After").asText("")).replaceFirst("s$", ""), 1_000);
+        return pause(json.findPath("retryDelay").asText(json.findPath("Retry-After").asText("")).replaceFirst("s$", ""),
+                1_000);
     }
 
     private static Optional<Duration> asked(MultiMap headers, String name, int millis) {

@@ -51,14 +51,17 @@ final class TaskExpiry {
         if (seconds == null || task.getSpec().schedule() != null) {
             return again;
         }
-        var start = seconds == JobLabel.LIFETIME.toSeconds() ? ResultCollection.safeSince(task, ended) : Optional.of(ended);
+        var start = seconds == JobLabel.LIFETIME.toSeconds()
+                ? ResultCollection.safeSince(task, ended)
+                : Optional.of(ended);
         if (start.isEmpty()) {
             return again.or(() -> Optional.of(COLLECTION_INTERVAL));
         }
         var left = Duration.between(now,
-                start.get().plusSeconds(task.getSpec().repositories() == null
-                        ? seconds
-                        : Math.max(seconds, Schedules.TIME_TO_READ.toSeconds())));
+                start.get()
+                        .plusSeconds(task.getSpec().repositories() == null
+                                ? seconds
+                                : Math.max(seconds, Schedules.TIME_TO_READ.toSeconds())));
         if (left.isPositive()) {
             return Optional.of(again.filter(wait -> wait.compareTo(left) < 0).orElse(left.plusMillis(1)));
         }

@@ -76,9 +76,10 @@ class EndedJobsTest extends ReconcilerFixture {
         var annotations = collectedOnDay == null
                 ? ""
                 : JobLabel.COLLECTED + ": '" + ended.plus(Duration.ofDays(collectedOnDay)) + "'";
-        TestTasks.patch(swarm, task, """
-                metadata: {labels: {swarm.claudeflow.io/job: %s}, annotations: {%s}}, spec: {ttlSecondsAfterFinished: 2592000}"""
-                .formatted(kind, annotations));
+        TestTasks.patch(swarm, task,
+                """
+                        metadata: {labels: {swarm.claudeflow.io/job: %s}, annotations: {%s}}, spec: {ttlSecondsAfterFinished: 2592000}"""
+                        .formatted(kind, annotations));
         TestTasks.setStatus(swarm, task, "phase: Completed, finishedAt: '%s', %s".formatted(ended, status));
 
         swarm.reconcile(reconciler, task);

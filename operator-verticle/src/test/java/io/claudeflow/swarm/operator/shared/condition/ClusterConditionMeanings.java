@@ -52,11 +52,11 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NEU
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NOT_AVAILABLE;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NOT_BOUND;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NOT_SUPPORTED_BY_BACKEND;
-import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_VOLUMES;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NOT_WRITTEN;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_KEY;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_LEADER;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_PROMETHEUS;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_VOLUMES;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.OVERDUE;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.POD_FAILED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.PROGRESSING;

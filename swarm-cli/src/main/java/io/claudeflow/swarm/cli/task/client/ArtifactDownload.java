@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.client;
 
-import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.process.Scratch;
+import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.service.MemoryClient;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Progress;

@@ -201,7 +201,8 @@ public final class TaskWait {
             terminal.say(task.label() + ": " + pace.addTo(status.message()));
         } else if (terminal.interactive() && !status.hasCandidates()) {
             // The names of the agents would push the count out of the line.
-            terminal.show(List.of(status.progress() == null ? step : pace.addTo(status.progress() + " %") + "  " + status.message()));
+            terminal.show(List.of(
+                    status.progress() == null ? step : pace.addTo(status.progress() + " %") + "  " + status.message()));
         } else if (tenths > loggedTenths) {
             loggedTenths = tenths;
             terminal.say(pace.addTo(task.label() + ": " + status.progress() + " %"));

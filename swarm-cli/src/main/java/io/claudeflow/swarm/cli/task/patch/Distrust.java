@@ -41,7 +41,9 @@ public record Distrust(List<String> reasons) {
     static Distrust withoutVerdict(KubeObject task, Changes patch) throws IOException {
         return task.text("spec.executor").equals("llm")
                 ? new Distrust(
-                        DroppedCode.withoutReview(patch, task.text("spec.task"), task.map("spec.parameters")).stream().toList())
+                        DroppedCode.withoutReview(patch, task.text("spec.task"), task.map("spec.parameters"))
+                                .stream()
+                                .toList())
                 : NONE;
     }
 
@@ -51,7 +53,8 @@ public record Distrust(List<String> reasons) {
 
     /** Prints the reasons. A long patch pushes them out of the window, so call it after the patch. */
     public void explain(Terminal terminal) {
-        terminal.say(Paint.BAD.on("The swarm distrusts this patch, so only a person's yes applies it.", terminal.colour()));
+        terminal.say(
+                Paint.BAD.on("The swarm distrusts this patch, so only a person's yes applies it.", terminal.colour()));
         reasons.forEach(reason -> terminal.say("  " + Phrases.printable(reason)));
     }
 

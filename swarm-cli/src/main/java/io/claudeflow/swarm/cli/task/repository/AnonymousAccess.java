@@ -13,7 +13,8 @@ import java.util.stream.Gatherers;
  * @param variables those of the user, of which git gets only the PATH, the proxies and the CAs, so that it finds no credentials
  */
 record AnonymousAccess(Map<String, String> variables) {
-    private static final Pattern INHERITED = Pattern.compile("(?i)PATH|(https?|all|no)_proxy|GIT_SSL_CAINFO|SSL_CERT_(FILE|DIR)");
+    private static final Pattern INHERITED = Pattern
+            .compile("(?i)PATH|(https?|all|no)_proxy|GIT_SSL_CAINFO|SSL_CERT_(FILE|DIR)");
     private static final int AT_ONCE = 16;
     private static final int TIMEOUT_SECONDS = 10;
 

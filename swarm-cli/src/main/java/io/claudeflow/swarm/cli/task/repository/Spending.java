@@ -28,7 +28,8 @@ public final class Spending {
                 ? " The budget of the whole swarm is " + tokens(limit.bigIntegerValue()) + "."
                 : "";
         if (each.isEmpty()) {
-            return Optional.of("Each repository has the default budget of " + tokens(BigInteger.valueOf(DefaultBudget.PER_CONVERSATION))
+            return Optional.of("Each repository has the default budget of "
+                    + tokens(BigInteger.valueOf(DefaultBudget.PER_CONVERSATION))
                     + " for each candidate or subtask; --max-cost or --tokens changes it." + ofSwarm);
         }
         if (Templates.watchesIssues(template)) {

@@ -14,7 +14,8 @@ final class NextSteps {
     static List<String> afterFailedVote(String task, String selection, Set<String> codes, List<Candidate> candidates) {
         if (codes.contains(TaskCodes.CHECK_LACKS_NETWORK)) {
             // A retry would run without the network again.
-            return List.of("To go on, run the command again with --network, or with --no-network if the check does not need it.");
+            return List.of(
+                    "To go on, run the command again with --network, or with --no-network if the check does not need it.");
         }
         var retry = "To go on: swarm task retry " + task + " --wait";
         if (codes.contains(TaskCodes.KEY_REFUSED) || candidates.stream()

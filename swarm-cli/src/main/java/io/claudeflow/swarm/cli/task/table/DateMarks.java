@@ -46,7 +46,8 @@ final class DateMarks {
         if (shown.contains(order)) {
             facts.put("found", true).remove("doubt");
         } else {
-            facts.put("doubt", "the other dates of the table have the " + (order.dayFirst() ? "month" : "day") + " first");
+            facts.put("doubt",
+                    "the other dates of the table have the " + (order.dayFirst() ? "month" : "day") + " first");
         }
     }
 

@@ -49,7 +49,8 @@ class DerivedMarksTest {
 
     @Test
     void aDerivedColumnGetsOneWarningButADoubtAndAWrongItemKeepTheirMarks() {
-        var runs = runs(20, at -> "{'payer': '%s', 'mood': '%s'}".formatted(at == 3 ? "Nobody" : "Acme", at < 9 ? "glad" : "angry"));
+        var runs = runs(20, at -> "{'payer': '%s', 'mood': '%s'}".formatted(at == 3 ? "Nobody" : "Acme",
+                at < 9 ? "glad" : "angry"));
         RunMarks.change(runs.get(5),
                 sources -> ((ObjectNode) sources.at("/values/~1mood")).put("doubt", "it is too long"));
 
@@ -60,7 +61,9 @@ class DerivedMarksTest {
         assertLinesMatch(List.of("19 of the 20 values of mood were not found, .*"), warnings);
         var count = "to check: 20 of 20 files, such as file 0.pdf: mood was not found in the document";
         assertEquals(List.of(count), RowsToCheck.outdated(
-                List.of(count, "to check: 2 of 20 files, such as file 5.pdf: mood: it is too long", "to check: the model got 40 % of its prompt"), runs));
+                List.of(count, "to check: 2 of 20 files, such as file 5.pdf: mood: it is too long",
+                        "to check: the model got 40 % of its prompt"),
+                runs));
     }
 
     @Test

@@ -15,7 +15,8 @@ class UnreadMarksTest {
         var runs = Stream
                 .of("'a', 'result': 'x', 'resultKey': 'k', 'resultTruncated': true", "'b', 'result': 'y'",
                         "'c', 'result': 'z', 'warnings': ['to check: c.pdf is damaged']")
-                .map(run -> Json.read(("{'phase': 'Completed', 'item': " + run + "}").replace('\'', '"'), JsonNode.class))
+                .map(run -> Json.read(("{'phase': 'Completed', 'item': " + run + "}").replace('\'', '"'),
+                        JsonNode.class))
                 .toList();
 
         UnreadMarks.add(runs, false);
