@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,12 @@ public final class SecretMask {
     private static final int WINDOW_LENGTH = 8;
     /** This many windows cover the Base64 text of a secret of 384 bytes. Each window makes the search slower. */
     private static final int MAX_WINDOWS = 64;
+    /** The group is the random part of a token. What comes before it, such as {@code sk-live-}, is no secret. */
+    private static final Pattern TOKEN = Pattern
+            .compile("[\\w+/-]{0,64}?(?=[A-Za-z]*+\\d++[A-Za-z]++\\d)([A-Za-z\\d]{12})[\\w+/-]*+=*");
+    /** A token that is cut off is masked if this much of its random part is left. */
+    private static final int MIN_CUT_LENGTH = 8;
+    private static final int MAX_CUT_LENGTH = 128;
 
     private static final int MAX_PREFIX_LENGTH = 4;
     /** The name of a secret that is the value of no variable. */
@@ -93,7 +100,16 @@ public final class SecretMask {
         var lines = secret.strip().lines().map(String::strip).toList();
         var parts = lines.stream().filter(line -> lines.size() == 1 || line.length() >= MIN_LINE_LENGTH);
         return Stream.concat(parts.flatMap(SecretMask::escaped),
-                secret.isBlank() ? Stream.empty() : encoded(secret));
+                secret.isBlank() ? Stream.empty() : Stream.concat(encoded(secret), beginnings(secret.strip())));
+    }
+
+    /** Returns what a shortened line may show of a random token. The beginnings of other secrets, such as addresses, occur in harmless text. */
+    private static Stream<String> beginnings(String secret) {
+        var token = TOKEN.matcher(secret);
+        return token.matches()
+                ? IntStream.range(token.start(1) + MIN_CUT_LENGTH, Math.min(secret.length(), MAX_CUT_LENGTH + 1))
+                        .mapToObj(end -> secret.substring(0, end))
+                : Stream.empty();
     }
 
     private static Stream<String> encoded(String secret) {

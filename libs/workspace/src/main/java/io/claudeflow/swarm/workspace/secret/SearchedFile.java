@@ -24,7 +24,9 @@ public enum SearchedFile {
             + "|(.*[._-])?(secrets?|credentials?|creds)([._-].*)?\\.(" + FORMATS + ")");
     private static final Pattern SETTINGS_NAME = Pattern
             .compile("(?i).*\\.(" + FORMATS
-                    + "|service|http|env([._-].*)?)(\\.(bak|backup|old|orig|local))?|config|\\.\\w+rc|Dockerfile.*");
+                    + "|service|http|env([._-].*)?)(\\.(bak|backup|old|orig|local))?|config|\\.\\w+rc|Dockerfile.*|hosts|inventory");
+    private static final Pattern ANSIBLE_VARIABLES = Pattern.compile("(?s)(.*/)?(group|host)_vars/([^/]+/)?[^/.]+");
+    private static final Pattern MAKEFILE = Pattern.compile("(?s)(.*/)?(GNU)?[Mm]akefile(\\.\\w+)?|.*\\.mk");
     private static final Pattern CODE_NAME = Pattern.compile(
             "(?i)(.*[._-])?(settings|config|secrets?|credentials?|env(ironment)?|prod(uction)?)([._-].*)?\\.(py|[cm]?[jt]s|php|rb|exs|go)|.*\\.(tf|hcl|sh)");
     /** Django, Laravel, Phoenix and Rails have a file for each environment or topic in such a folder. */
@@ -42,10 +44,16 @@ public enum SearchedFile {
         if (isPersonal(path) || CredentialFiles.matches(Path.of(path)) || CREDENTIALS_NAME.matcher(name).matches()) {
             return Optional.of(CREDENTIALS);
         }
-        var kind = SETTINGS_NAME.matcher(name).matches()
+        var kind = SETTINGS_NAME.matcher(name).matches() || ANSIBLE_VARIABLES.matcher(path).matches()
                 ? SETTINGS
-                : CODE_NAME.matcher(name).matches() || CODE_IN_FOLDER.matcher(path).matches() ? CODE : null;
+                : CODE_NAME.matcher(name).matches() || CODE_IN_FOLDER.matcher(path).matches() || isMakefile(path)
+                        ? CODE
+                        : null;
         return Optional.ofNullable(kind).filter(_ -> !WITHOUT_SETTINGS.matcher(path).matches());
+    }
+
+    static boolean isMakefile(String path) {
+        return MAKEFILE.matcher(path).matches();
     }
 
     /** Whether the file has the credentials of a person or a machine. A folder's upload has such a file only if git tracks the file. */

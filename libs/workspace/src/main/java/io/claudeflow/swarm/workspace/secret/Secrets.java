@@ -9,10 +9,13 @@ public final class Secrets {
     private static final Pattern NAME = Pattern
             .compile(
                     "(?i)token|secret|passw|_pass\\b|^pass$|pwd|credential|auth(?!or)|key|salt|dsn|webhook|cookie|username|_ident");
+    /** The password of an address if it has a slash. A port or a variable after the colon begins a path instead, which may have an at sign too. */
+    static final String PASSWORD_WITH_SLASH = "(?!\\d{2,5}[/;?#]|[$<{%#:])[^/\\s\"'@,\\]]{0,200}+/[^\\s\"'@,]{0,300}+(?!@v\\d|@sha256)";
     /** A user, a query or an unusual path in a URL, a setting with such a name, or a long run of letters and digits. */
     private static final Pattern VALUE = Pattern.compile(
             "://[^/\\s]*@|://[^/\\s,]*/[^\\s,]*([A-Z]|[\\w-]{20})|://\\S*\\?|(?i:(token|secret|passw|auth|key)\\w*\\s*[=:])|(?<![A-Za-z0-9])(?=[A-Za-z]*+\\d)(?=\\d*+[A-Za-z])[A-Za-z0-9]{16,}");
-    private static final Pattern URL_PASSWORD = Pattern.compile("://[^/\\s:@]*:([^/\\s]+)@");
+    private static final Pattern URL_PASSWORD = Pattern
+            .compile("://[^/\\s:@]*:([^/\\s]+|" + PASSWORD_WITH_SLASH + ")@");
     /** A line of a .env, an .npmrc, or a flat file of YAML, TOML or JSON. A value in quotes may have several lines. */
     private static final Pattern ASSIGNMENT = Pattern.compile(
             "(?m)^\\uFEFF?[ \\t]*(?:export +|//\\S*:)?\"?([\\w.-]+)\"?[ \\t]*[=:][ \\t]*(?:\"([^\"]*)\"|'([^']*)'|(.*?)(?:[ \\t]+#.*)?[ \\t]*$)");
@@ -23,7 +26,7 @@ public final class Secrets {
     private Secrets() {}
 
     public static boolean appearIn(String text) {
-        return VALUE.matcher(text).find();
+        return VALUE.matcher(text).find() || URL_PASSWORD.matcher(text).find();
     }
 
     public static boolean mayBeSecret(String name, String value) {

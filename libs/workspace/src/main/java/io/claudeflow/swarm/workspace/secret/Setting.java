@@ -23,7 +23,7 @@ public record Setting(String value, String text) {
     private static final List<String> HINTS = List.of("pass", "pw", "secret", "token", "auth", "key");
     /** The name of an assignment, of a variable as Kubernetes and NuGet list it, of an element of XML, and of a constant of PHP. */
     private static final Pattern NAMED = Pattern.compile(NAME
-            + "(?:[\"']?]?\\h*+(?:=>|:=|[=:](?!=|//))|[\"']?,?\\s++\"?value\"?\\h*+[=:]|\"?>(?=[^<\\s]{1,500}+</)|</key>\\s*+<string>|(?<=define\\(\\h?[\"']\\w{1,100})[\"'],)\\h*+");
+            + "(?:[\"']?]?\\h*+(?:=>|[:?]=|[=:](?!=|//))|[\"']?,?\\s++\"?value\"?\\h*+[=:]|\"?>(?=[^<\\s]{1,500}+</)|</key>\\s*+<string>|(?<=define\\(\\h?[\"']\\w{1,100})[\"'],)\\h*+");
     private static final Pattern NAMED_IN_NETRC = Pattern.compile("\\b(password)\\s++");
     /**
      * What may stand between a name and its value: an anchor or a tag of YAML, a type of Python, the variable whose default the value is, or the way to
@@ -40,6 +40,9 @@ public record Setting(String value, String text) {
             .map(Pattern::compile)
             .toList();
     private static final Pattern REST_OF_LINE = Pattern.compile("(?m)(?<value>.*?)(?:\\h+(?:[#;]|\\w+=).*|\\h*)$");
+    /** In a file of properties, a backslash at the end of a line continues the value. */
+    private static final Pattern CONTINUED = Pattern.compile("(?<value>(?:.*\\\\\\R){1,200}+.*)");
+    private static final Pattern CONTINUATION = Pattern.compile("\\\\\\R\\h*+");
     private static final Pattern WORD = Pattern.compile("(?<value>[^\\s;&,\"'<}]*+)");
     /** The secret is what follows a scheme of HTTP, or the default of a variable. */
     private static final Pattern WRAPPED = Pattern
@@ -52,17 +55,17 @@ public record Setting(String value, String text) {
     /** Private keys, passwords in addresses, the tokens of well-known services, and secrets that only a space separates from their name. */
     private static final List<Pattern> UNNAMED = List.of(
             Pattern.compile("PRIVATE KEY(?: BLOCK)?-----(?:\\s|\\\\n)++([^\"']{1,20000}?)(?:\\s|\\\\n)*+-----END"),
-            Pattern.compile("://[^/\\s:@\"']{0,200}+:([^/\\s\"']{1,500})@"),
+            Pattern.compile("://[^/\\s:@\"']{0,200}+:([^/\\s\"']{1,500}|" + Secrets.PASSWORD_WITH_SLASH + ")@"),
             Pattern.compile("://([^/\\s:@\"']{20,500}+)@"),
             Pattern.compile("(?<![\\w-])(" + LikelySecrets.KNOWN_TOKEN + ")"),
             Pattern.compile(":([^\\s:\"']{1,200})@(?:tcp|unix)\\("),
+            Pattern.compile("_(?:authToken|auth|password)\"?\\h++\"([^\\s\"]{6,4000}+)\""),
             Pattern.compile("AKIA[A-Z0-9]{16},([^\\s,]++)"),
             Pattern.compile(
                     "--[a-z-]{0,30}(?:password|requirepass|token|secret|api-key)(?:[\"'],)?\\h++" + AFTER_SPACE),
             Pattern.compile(
                     "(?m)^\\h*+(?:ENV \\w*(?:PASSWORD|TOKEN|SECRET|API_KEY)|requirepass|masterauth|(?:[\\w.]*\\.)?password)\\h++"
                             + AFTER_SPACE));
-    private static final Pattern SECRET_MANIFEST = Pattern.compile("(?m)^kind: Secret$");
     private static final Pattern PGPASS = Pattern.compile("(?m)^(?:[^:#\\n]*+:){4}(.+)$");
     private static final Pattern HTPASSWD = Pattern.compile("(?m)^[^:#\\n]++:(.+)$");
     private static final Pattern ONLY_WORD = Pattern.compile("\\A\\s*+(?!\\w+://)([^\\s=]{8,4096}+={0,2})\\s*+\\z");
@@ -87,7 +90,7 @@ public record Setting(String value, String text) {
     /** A usual default, a placeholder, a reference to a value that is elsewhere, a file name, a path, a version, or the beginning of a structure. */
     private static final Pattern HARMLESS = Pattern.compile(
             "(?s)(?i:postgres|mysql|redis|root|admin|guest|user|pass|password|secret|token|example|change[_-]?me|read|write|inherit|string|required|optional"
-                    + "|(en|dis)abled|basic|bearer|x+|your[_ -].*)|\\*+|\\$[{(].*|\\$[A-Z_][A-Z_\\d]*|\\$[A-Z_]+/.*|(\\$[a-zA-Z_]+|\\$\\d){2,9}|[#%{]\\{.*|[{\\[]([\\w.]*|.*[]}\\s\"',:].*)|%.*[%)]s?|<.*>|@.*@|![a-zA-Z]+ .*|[*&][a-z_-]+"
+                    + "|(en|dis)abled|basic|bearer|x+|your[_ -].*)|\\*+|\\$\\$?[{(].*|\\$\\$?[A-Z_][A-Z_\\d]*|\\$[A-Z_]+/.*|(\\$[a-zA-Z_]+|\\$\\d){2,9}|[#%{]\\{.*|[{\\[]([\\w.]*|.*[]}\\s\"',:].*)|%.*[%)]s?|<.*>|@.*@|![a-zA-Z]+ .*|[*&][a-z_-]+"
                     + "|([A-Z]+_)+(KEY|TOKEN|SECRET|PASSWORD)|\\$([a-z]+_)*(key|token|secret|password)|[\\w./-]+\\.(json|pem|key|p12|md|html)"
                     + "|" + VERSION + "([,| ][\\^~<>=!|, \\d.*x]*)?|dev-(main|master)"
                     + "|[a-z_/-]+\\.[a-z]{2,4}|(~|\\.{1,2})?/[a-z\\d_./-]*|https?://[a-z\\d.:-]+(/[a-z/._-]*)?|[\\w.]+[(\\[].*[)\\]]");
@@ -95,16 +98,21 @@ public record Setting(String value, String text) {
     /** Returns the secrets in the text of a file. */
     static List<Setting> in(String path, SearchedFile kind, String text) {
         var found = new ArrayList<Setting>();
-        var actualKind = kind == SearchedFile.SETTINGS && SECRET_MANIFEST.matcher(text).find()
+        var actualKind = kind == SearchedFile.SETTINGS && SecretSections.hasManifest(text)
                 ? SearchedFile.CREDENTIALS
                 : kind;
         var names = (path.endsWith("netrc") ? NAMED_IN_NETRC : NAMED).matcher(text);
         if (actualKind == SearchedFile.CREDENTIALS) {
-            names.results().forEach(name -> addNamed(found, actualKind, text, name));
+            names.results().forEach(name -> addNamed(found, path, actualKind, text, name));
         } else {
             namesWithHints(text)
                     .filter(start -> names.region(start, text.length()).useTransparentBounds(true).lookingAt())
-                    .forEach(_ -> addNamed(found, actualKind, text, names));
+                    .forEach(_ -> addNamed(found, path, actualKind, text, names));
+        }
+        for (var name : SecretSections.names(text)) {
+            valueAfter(path, SearchedFile.CREDENTIALS, text, name)
+                    .ifPresent(match -> SecretSections.forms(match.group("value"))
+                            .forEach(value -> found.add(of(value, text, name, match))));
         }
         var unnamed = new ArrayList<>(UNNAMED);
         if (kind == SearchedFile.CREDENTIALS) {
@@ -140,7 +148,7 @@ public record Setting(String value, String text) {
         return start;
     }
 
-    private static void addNamed(List<Setting> found, SearchedFile kind, String text, MatchResult named) {
+    private static void addNamed(List<Setting> found, String path, SearchedFile kind, String text, MatchResult named) {
         var name = words(named.group(1));
         boolean amongCredentials = kind == SearchedFile.CREDENTIALS;
         boolean hasSecretName = SECRET_NAME.matcher(name).matches()
@@ -149,19 +157,27 @@ public record Setting(String value, String text) {
         if (!hasSecretName && !amongCredentials && !namesKey) {
             return;
         }
-        valueAfter(kind, text, named).ifPresent(match -> {
-            var value = WRAPPED.matcher(match.group("value")).replaceFirst("$1$2");
+        valueAfter(path, kind, text, named).ifPresent(match -> {
+            var written = WRAPPED.matcher(match.group("value")).replaceFirst("$1$2");
+            var value = CONTINUATION.matcher(written).replaceAll("");
             boolean isSecret = hasSecretName
-                    ? amongCredentials || hasFormOfSecret(kind, name, value)
+                    ? amongCredentials || (hasFormOfSecret(kind, name, value) || Wording.isPassphrase(name, value))
+                            && !Wording.isLabel(path, value) && !Wording.namesSecret(name, value)
                     : RANDOM.matcher(value).find() && (amongCredentials || value.matches("[\\w+/=-]+"))
                             || namesKey && named.group(1).matches("[A-Z\\d_]+_KEY")
                                     && !NAME_OF_CODE.matcher(value).matches()
                                     && hasFormOfSecret(kind, name, value);
             // The lines of a key are found apart from the markers around them.
             if (isSecret && !value.contains("-----BEGIN") && (amongCredentials || !words(value).equals(name))) {
-                found.add(new Setting(value, text.substring(named.start(), match.end()).strip()));
+                Stream.of(value, CONTINUATION.matcher(written).replaceAll("\n"))
+                        .distinct()
+                        .forEach(form -> found.add(of(form, text, named, match)));
             }
         });
+    }
+
+    private static Setting of(String value, String text, MatchResult first, MatchResult last) {
+        return new Setting(value, text.substring(first.start(), last.end()).strip());
     }
 
     /** Outside a file with credentials, words with spaces between them or in another alphabet are rather a label than a secret. */
@@ -176,15 +192,22 @@ public record Setting(String value, String text) {
     }
 
     /** Returns a match with the group {@code value}. */
-    private static Optional<Matcher> valueAfter(SearchedFile kind, String text, MatchResult named) {
+    private static Optional<Matcher> valueAfter(String path, SearchedFile kind, String text, MatchResult named) {
+        var continued = path.endsWith(".properties")
+                ? matchAt(CONTINUED, text, named.end())
+                : Optional.<Matcher>empty();
+        if (continued.isPresent()) {
+            return continued;
+        }
         int start = matchAt(BEFORE_VALUE, text, named.end()).map(Matcher::end).orElse(named.end());
         return DELIMITED.stream().flatMap(form -> matchAt(form, text, start).stream()).findFirst().or(() -> {
             boolean beginsLine = LINE_START.matcher(text)
                     .region(Math.max(0, named.start() - MAX_INDENT), named.start())
                     .find();
-            // In code, a value without quotes is an expression. A shell script has no spaces around its equals sign.
+            // In code, a value without quotes is an expression. A shell script has no spaces around its equals sign, but a Makefile may.
+            var assignment = SearchedFile.isMakefile(path) ? "[A-Z\\d_]+\\h*[:?]?=\\h*" : "[A-Z\\d_]+=";
             return kind == SearchedFile.CODE
-                    && !(beginsLine && named.group().matches("[A-Z\\d_]+=") && start == named.end())
+                    && !(beginsLine && named.group().matches(assignment) && start == named.end())
                             ? Optional.empty()
                             : matchAt(beginsLine && kind != SearchedFile.CODE ? REST_OF_LINE : WORD, text, start);
         });

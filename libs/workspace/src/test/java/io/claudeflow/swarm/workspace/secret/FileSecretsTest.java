@@ -67,6 +67,15 @@ class FileSecretsTest {
             shop/settings/base.py | SECRET_KEY = os.getenv("SECRET_KEY", "§")
             config.py             | api_key: str = "§"
             config/database.php   | ['password' => '§']
+            Makefile              | API_TOKEN ?= §¶all: build
+            deploy.mk             | export DB_PASSWORD := §
+            ansible/hosts         | web ansible_password=§ ansible_port=22
+            group_vars/all        | db_password: §
+            auth.json             | {"github-oauth": {"example.org": "§"}, "other": {"example.org": "readable"}}
+            .yarnrc               | "//example.org/:_authToken" "§"
+            app.properties        | db.password=\\¶    §¶db.host=db
+            k8s/db.yaml           | data:¶  mode: readable¶---¶kind: Secret¶stringData:¶  # Ours¶  first: §¶type: Opaque
+            sa.json               | {"password": "§"}
             """)
     void onlyTheSecretIsMasked(String path, String content) throws IOException {
         var text = content.replace('¶', '\n');
@@ -86,12 +95,37 @@ class FileSecretsTest {
             config.yaml       | api_key: OPENAI_API_KEY¶password:¶  type: string¶auth:¶  - certificate
             settings.py       | PRIMARY_KEY = "customer_id"¶ACCESS_TOKEN = "access_token"
             deploy.sh         | SSH_KEY="$HOME/.ssh/id_rsa"¶TOKEN=$(cat token)¶API_KEY=${API_KEY:?missing}
+            Makefile          | token: build-image¶TOKEN = $(shell cat token)¶API_KEY = $$OTHER_KEY
+            de.json           | {"password": "Passwort", "db_password": "Kennwort der Datenbank"}
+            values.yaml       | secret: my-tls-cert¶url: http://localhost:8080/users/ada@example.org¶from: ssh://example.org:shop/cart@v2
+            form.yaml         | password: Mot de passe¶db_password: Enter it here¶forgot_password: send a new one
+            k8s/db.yaml       | kind: Secret¶stringData:¶  url: "db://{{ .Values.host }}/shop"¶metadata:¶  name: shop-database
             cart.py           | password = "dummy-Value-17"
             """)
     void harmlessValuesAndCodeStay(String path, String content) throws IOException {
         var text = content.replace('¶', '\n');
 
         assertEquals(text, shown(path, text, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            config.yaml    | password: "§"¶host: db                    | correct horse battery
+            app.properties | spring.datasource.password=§              | Correct Horse Battery
+            compose.yaml   | DATABASE_URL: postgres://shop:§@db/shop   | k7/dummy+17
+            """)
+    void aSecretWithSpacesOrASlashIsMaskedWhole(String path, String content, String secret) throws IOException {
+        var text = content.replace('¶', '\n');
+
+        assertEquals(text.replace("§", "***"), shown(path, text.replace("§", secret), ""));
+    }
+
+    @Test
+    void aSecretIsMaskedAsItsFileHasItAndAsAProgramReadsIt() throws IOException {
+        assertEquals("password=***\\\n  ***\n***",
+                shown("app.properties", "password=dummy-\\\n  Value-17\n", SECRET));
+        assertEquals("kind: Secret\ndata:\n  first: ***\n***",
+                shown("db.yaml", "kind: Secret\ndata:\n  first: ZHVtbXktVmFsdWUtMTc=\n", SECRET));
     }
 
     @Test
