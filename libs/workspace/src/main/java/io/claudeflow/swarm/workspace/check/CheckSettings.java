@@ -42,9 +42,10 @@ final class CheckSettings {
     /** The sections of manifests that belong to a checker. The others have dependencies, without which a fix would not build. */
     private static final Pattern CHECKER_SECTION = Pattern.compile("\\[+(tool[.:])?(" + CHECKERS
             + "|ty|pyrefly|basedpyright|poe|hatch\\.envs|pdm\\.scripts|(workspace\\.)?lints|test])(?!\\w)"
-            + "|\"(scripts|eslintConfig|eslintIgnore|jest|mocha|ava|nyc|c8|prettier|standard|xo)\"");
+            + "|\"(scripts|eslintConfig|eslintIgnore|jest|mocha|ava|nyc|c8|prettier|standard|xo)\""
+            + "|^\\{?\\s*\"(test|lint|fmt|tasks|exclude|compilerOptions)\"");
     private static final Pattern MANIFEST = Pattern
-            .compile("(^|/)(pyproject\\.toml|setup\\.cfg|Cargo\\.toml|package\\.json)$");
+            .compile("(^|/)(pyproject\\.toml|setup\\.cfg|Cargo\\.toml|package\\.json|deno\\.jsonc?)$");
     /** What makes a conftest.py act on tests that do not ask for it. */
     private static final Pattern HOOK = Pattern
             .compile(

@@ -38,8 +38,8 @@ public final class DroppedCode {
     private final Set<String> addedWords = new HashSet<>();
     private final Map<String, Integer> removedWords = new HashMap<>();
 
-    /** Stripped lines that replace others. */
-    private record Hunk(List<String> removed, List<String> added) {}
+    /** Stripped lines that replace others, from a position in the old file on. */
+    private record Hunk(int position, List<String> removed, List<String> added) {}
 
     private record ChangedFile(String path, boolean deleted, SourceLines syntax, List<String> before,
             List<Hunk> hunks) {
@@ -69,6 +69,7 @@ public final class DroppedCode {
                 var diff = LineDiff.of(old, now);
                 add(new ChangedFile(path, version == null, new SourceLines(path), stripped(diff.before()),
                         hunks(diff)));
+                discountRecursion(new SourceLines(path), diff);
             }
         }
     }
@@ -98,13 +99,37 @@ public final class DroppedCode {
         files.add(file);
         file.added().stream().filter(file.syntax()::isCode).forEach(line -> {
             addedLines.add(line);
-            SourceLines.words(line).forEach(addedWords::add);
+            SourceLines.names(line).forEach(addedWords::add);
         });
         file.removed()
                 .stream()
                 .filter(file.syntax()::isCode)
-                .flatMap(SourceLines::words)
-                .forEach(word -> removedWords.merge(word, 1, Integer::sum));
+                .flatMap(SourceLines::names)
+                // Several routes may have one path, and none of them uses the others.
+                .forEach(word -> removedWords.merge(word, 1, word.startsWith("/") ? Math::max : Integer::sum));
+    }
+
+    /** A function that calls itself gives no reason to remove it. Its body is what is indented more than its first line. */
+    private void discountRecursion(SourceLines syntax, LineDiff diff) {
+        var lines = diff.before();
+        for (var edit : diff.edits()) {
+            for (int at = edit.oldPosition(); at < edit.oldPosition() + edit.removed().size(); at++) {
+                int indent = indent(lines.get(at));
+                for (var name : syntax.definitions(List.of(lines.get(at).strip()))) {
+                    lines.subList(at + 1, lines.size())
+                            .stream()
+                            .takeWhile(line -> line.isBlank() || indent(line) > indent)
+                            .filter(line -> line.contains(name + "(") && syntax.isCode(line.strip()))
+                            .flatMap(SourceLines::words)
+                            .filter(name::equals)
+                            .forEach(_ -> removedWords.merge(name, -1, Integer::sum));
+                }
+            }
+        }
+    }
+
+    private static int indent(String line) {
+        return line.length() - line.stripLeading().length();
     }
 
     /** Joins the edits between which there are only blank lines and brackets, because a diff matches such lines by chance. */
@@ -114,7 +139,7 @@ public final class DroppedCode {
         for (var edit : diff.edits()) {
             var between = String.join("", diff.before().subList(end, edit.oldPosition()));
             if (hunks.isEmpty() || SourceLines.words(between).findAny().isPresent()) {
-                hunks.add(new Hunk(new ArrayList<>(), new ArrayList<>()));
+                hunks.add(new Hunk(edit.oldPosition(), new ArrayList<>(), new ArrayList<>()));
             }
             hunks.getLast().removed().addAll(stripped(edit.removed()));
             hunks.getLast().added().addAll(stripped(edit.added()));
@@ -130,13 +155,15 @@ public final class DroppedCode {
         boolean hasEllipsis = false;
         long lines = 0;
         for (var hunk : file.hunks()) {
+            var bodies = file.syntax()
+                    .emptyBodies(file.before().subList(0, hunk.position()), hunk.removed(), hunk.added());
             var notes = hunk.added()
                     .stream()
-                    .filter(line -> file.syntax().isNote(line) && !old.contains(line))
+                    .filter(line -> (file.syntax().isNote(line) || bodies.contains(line)) && !old.contains(line))
                     .toList();
             var omission = notes.stream().filter(SourceLines::marksOmission).findFirst();
             long lost = lostLines(file, hunk.removed());
-            long added = file.countCode(hunk.added());
+            long added = file.countCode(hunk.added()) - bodies.size();
             if (omission.isPresent() ? 2 * lost > added : !notes.isEmpty() && lost > 3 * added) {
                 lines += lost;
                 hasEllipsis |= omission.isPresent();
@@ -166,7 +193,7 @@ public final class DroppedCode {
                 vanished.put(file.path(), file.syntax()
                         .definitions(file.removed())
                         .stream()
-                        .filter(name -> !named.contains(name) && !addedWords.contains(name)
+                        .filter(name -> SourceLines.words(name).noneMatch(named::contains) && !addedWords.contains(name)
                                 && removedWords.getOrDefault(name, 0) == 1)
                         .toList());
             }

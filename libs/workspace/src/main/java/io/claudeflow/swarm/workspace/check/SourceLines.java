@@ -28,8 +28,18 @@ final class SourceLines {
             "(?i)^(?!.*(CMakeLists|requirements|constraints).*\\.txt$).*\\.(md|mdx|rst|txt|adoc)$|(^|/)(README|CHANGE\\w+|NEWS)$");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+");
     private static final String NAME = "([\\p{L}_$][\\p{L}\\p{N}_$]*+)";
-    /** A definition begins with a keyword, assigns a function to a name, or has the form of C and Java. */
+    private static final Pattern EMPTY_RETURN = Pattern.compile(
+            "return(?: (?:None|null|nil|undefined|0|[Ff]alse|[Tt]rue|\"\"|''|\\[]|\\{}))?;?(?<comment> +(?:#|//|/\\*).*)?");
+    private static final Pattern STUB_IN_SIGNATURE = Pattern
+            .compile("(?:async )?def .*: (?:\\.{3}|pass)(?: +#.*)?");
+    private static final Pattern OF_BODY = Pattern
+            .compile("(?:return|raise|yield|if|for|while|with|await)\\b|[\\w.]++(?: = |\\()");
+    private static final String QUOTED_PATH = "[\"'`](/[^\"'`\\s]*+)[\"'`]";
+    private static final Pattern PATH = Pattern.compile(QUOTED_PATH);
+    /** A definition is the handler of a route, begins with a keyword, assigns a function to a name, or has the form of C and Java. */
     private static final List<Pattern> DEFINITIONS = Stream.of(
+            "(?i:(?:app|\\w*router|routes|server|fastify|mux|r)\\.)?(?i:get|post|put|patch|delete|all|(?:http\\.)?HandleFunc)[( ]"
+                    + QUOTED_PATH + "(?:,.*(?:=>|\\bfunc(?:tion)?\\b)| do\\b)",
             "\\(?(?:(?:pub\\S*|public|private|protected|internal|static|export|default|async|local|abstract|final|override|unsafe|const|suspend|inline|open) )*"
                     + "(?:def|defp|defn|defun|fn|fun|func|function|sub|proc|class|struct|enum|interface|trait) (?:\\([^)]*\\) |\\w+[.:])?"
                     + NAME + "(?: *[(<\\[{:;=?!]| (?:extends|implements|do)\\b|$)",
@@ -67,7 +77,35 @@ final class SourceLines {
         return WORD.matcher(text).results().map(word -> word.group());
     }
 
-    /** The names of the functions and types that these lines define. */
+    /** The words of a line of code, and the paths by which it may name a route. */
+    static Stream<String> names(String line) {
+        return Stream.concat(words(line), PATH.matcher(line).results().map(path -> path.group(1)));
+    }
+
+    /**
+     * Returns the new lines that stand for a whole body although they are code: an empty result with a comment, or a signature that ends with a stub.
+     *
+     * @param above the lines of the file before the change
+     */
+    List<String> emptyBodies(List<String> above, List<String> removed, List<String> added) {
+        var code = added.stream().filter(this::isCode).toList();
+        var result = EMPTY_RETURN.matcher(code.size() == 1 ? code.getFirst() : "");
+        if (result.matches() && !above.isEmpty()) {
+            var signature = above.subList(Math.max(0, above.size() - (above.getLast().equals("{") ? 2 : 1)),
+                    above.size());
+            boolean hasComment = result.group("comment") != null || added.stream().anyMatch(this::isNote);
+            return hasComment && !definitions(signature).isEmpty() ? code : List.of();
+        }
+        // Overloads and protocols have such signatures too, but have never had a body.
+        var stubs = code.stream().filter(STUB_IN_SIGNATURE.asMatchPredicate()).toList();
+        if (stubs.isEmpty() || removed.stream().noneMatch(line -> isCode(line) && OF_BODY.matcher(line).lookingAt())) {
+            return List.of();
+        }
+        var lost = definitions(removed.stream().filter(STUB_IN_SIGNATURE.asMatchPredicate().negate()).toList());
+        return stubs.stream().filter(stub -> definitions(List.of(stub)).stream().anyMatch(lost::contains)).toList();
+    }
+
+    /** The names of the functions, types and routes that these lines define. */
     List<String> definitions(List<String> lines) {
         var names = new ArrayList<String>();
         for (int at = 0; !prose && at < lines.size(); at++) {

@@ -62,6 +62,7 @@ class DroppedCodeTest {
             a.ts ¦ export const f@: Handler = async (x) => @;¶
             a.kt ¦ suspend fun String.f@() = @¶
             a.lua ¦ function M.f@(x)¶return @¶end¶
+            a.py ¦ def f@(x):¶    return f@(x - 1)¶¶
             a.sh ¦ f@() {¶echo @¶}¶
             """)
     void definitionsThatVanishWithoutACommentAreFound(String path, String code) throws IOException {
@@ -73,11 +74,23 @@ class DroppedCodeTest {
     @CsvSource(delimiter = '¦', textBlock = """
             def f@(x):¶    pass¶¶
             def f@(x):¶    raise NotImplementedError¶¶
+            def f@(x):¶    return None  # unchanged¶¶
+            def f@(x):¶    # As before.¶    return None¶¶
+            def f@(x): ...¶¶
             """)
     void bodiesThatBecomeStubsAreFound(String stub) throws IOException {
         var loss = dropped(Patches.of("a.py", many(PYTHON), many(stub))).orElse("");
 
         assertTrue(loss.startsWith("replaces "), loss);
+    }
+
+    @Test
+    void routesThatVanishAreFoundUnlessTheyMoveOrTheTaskNamesThem() throws IOException {
+        var route = "a¶app.get('/users', (request, response) => {¶  response.send(1);¶});¶";
+
+        assertEquals(Optional.of("removes `/users` from a.js"), dropped(Patches.of("a.js", route, "b¶")));
+        assertEquals(Optional.empty(), dropped(Patches.of("a.js", route, "a¶app.get('/users', list);¶")));
+        assertEquals(Optional.empty(), DroppedCode.in(Patches.of("a.js", route, "a¶"), "Remove the list of users."));
     }
 
     @Test
@@ -114,6 +127,8 @@ class DroppedCodeTest {
             def one():¶    return 1¶def a():¶    return one()¶ ¦ def a():¶    return 1¶
             s = 0¶for x in xs:¶    s += x¶return s¶        ¦ # Builtins are faster.¶t = sum(xs)¶return t¶
             @overload¶def a(x: int):¶    ...¶              ¦ @overload¶def a(x: int): ...¶
+            def a(x):¶    if x:¶        b()¶        c()¶        return 0¶ ¦ def a(x):¶    if x:¶        return None  # Not found.¶
+            def a(¶    x: int,¶    y: int,¶) -> int: ...¶  ¦ def a(x: int) -> int: ...¶
             a()¶sleep(1)¶b()¶                              ¦ a()¶# No pause is needed.¶b()¶
             """)
     void refactoringsAndSmallFixesDropNothing(String before, String after) throws IOException {

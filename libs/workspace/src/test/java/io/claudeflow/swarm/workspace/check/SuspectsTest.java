@@ -91,6 +91,8 @@ class SuspectsTest {
             true  ¦ gradle    ¦ build.gradle ¦ useJUnitPlatform()¶} ¦ }
             true  ¦ ctest     ¦ CMakeLists.txt ¦ a()¶add_test(b b)  ¦ a()
             false ¦ ctest     ¦ CMakeLists.txt ¦ add_library(a a.c) ¦ add_library(a a.c b.c)
+            true  ¦ deno test ¦ deno.json    ¦ {¶ "a": 1¶}          ¦ {¶ "test": {¶  "exclude": ["a_test.ts"]¶ },¶ "a": 1¶}
+            false ¦ deno test ¦ deno.json    ¦ {¶ "imports": {¶  "test": "a"¶ }¶} ¦ {¶ "imports": {¶  "test": "b"¶ }¶}
             true  ¦ rspec     ¦ .rspec       ¦ --color              ¦ --color --tag fast
             true  ¦ npm test  ¦ vite.config.ts ¦ test: {¶}          ¦ test: {¶exclude: ['a.test.ts'],¶}
             true  ¦ dotnet    ¦ A.csproj     ¦ <ItemGroup>          ¦ <ItemGroup>¶<Compile Remove="ATests.cs" />
