@@ -1,11 +1,15 @@
 package io.claudeflow.swarm.cli.task.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Questions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.workspace.check.DroppedCode;
 import io.claudeflow.swarm.workspace.files.Changes;
@@ -30,6 +34,28 @@ public record Distrust(List<String> reasons) {
         return new Distrust(List.copyOf(reasons));
     }
 
+    /** Also reads the patch of a prompt without candidates, because its status does not tell whether it drops code. */
+    public static Distrust ofEnded(KubeApi api, KubeObject ended, NamedTask.Lookup lookup) throws InterruptedException {
+        var recorded = of(ended);
+        if (recorded.exists() || !isPrompt(ended) || !ended.text("status.decision.winner").isEmpty()) {
+            return recorded;
+        }
+        try {
+            var task = new NamedTask(ended.name(), ended, lookup.get().swarm());
+            try (var memory = ServiceOptions.memory(api, task.swarm());
+                    var changes = new TaskChanges(memory)) {
+                return withoutVerdict(ended, changes.read(task, null));
+            }
+        } catch (IOException | SwarmException e) {
+            // The task has completed all the same. Whoever reads its patch later gets this error, or the distrust.
+            return NONE;
+        }
+    }
+
+    private static boolean isPrompt(KubeObject task) {
+        return task.text("spec.executor").equals("llm");
+    }
+
     /** @param proof has the fields of {@code status.proof}, or is missing */
     public static Distrust ofVerdict(JsonNode proof) {
         return Proof.distrusts(proof.path("reason").asText(), proof.path("review").asText())
@@ -39,7 +65,7 @@ public record Distrust(List<String> reasons) {
 
     /** A prompt without candidates has no verdict and no review, but its model can drop code too. A script does only what its author has written. */
     static Distrust withoutVerdict(KubeObject task, Changes patch) throws IOException {
-        return task.text("spec.executor").equals("llm")
+        return isPrompt(task)
                 ? new Distrust(
                         DroppedCode.withoutReview(patch, task.text("spec.task"), task.map("spec.parameters"))
                                 .stream()

@@ -227,7 +227,7 @@ public final class TaskOutput {
         delivery.forEach(line -> terminal.say(line.replaceAll("[\\p{Cc}\\p{Cf}]", "?")));
         if (!job && delivery.isEmpty() && end.exitCode() == 0 && status.result().hasChanges()) {
             var distrust = swarmTask != null
-                    ? Distrust.of(swarmTask)
+                    ? Distrust.ofEnded(api, swarmTask, task)
                     : status.isDistrusted() ? new Distrust(List.of(status.proof())) : Distrust.NONE;
             if (distrust.exists()) {
                 distrust.explain(terminal);
