@@ -18,7 +18,7 @@ final class SourceLines {
     /** Markdown may show such a note as a heading, a quotation, or with emphasis. */
     private static final Pattern NOTE_IN_PROSE = Pattern.compile("[#>*_ ]*+(?:" + TEXT_NOTE + ")[*_]*");
     /** These stand for a body that is missing. */
-    private static final String STUB = "pass|raise NotImplementedError.*|(?:todo!|unimplemented!|TODO)\\(.*"
+    private static final String STUB = "pass|raise NotImplementedError.*|(?:(?i:todo)!?|unimplemented!)\\(.*"
             + "|throw new (?:UnsupportedOperation|NotImplemented)Exception.*|.*\\{ \\.{3} }";
     private static final Pattern NOTE_IN_CODE = Pattern.compile(TEXT_NOTE + "|" + STUB
             + "|(?:(?:pass|\\.{3}) +)?(?:#(?!include|define|if|else|endif|pragma|import|[\\[!])|//|\\{?/\\*|\\* |--(?!\\w)|[;%!'] |;;|%%|\\(\\*|\\{[-#]|<%#|\"\\.{3}\":|REM ).*"
