@@ -59,8 +59,10 @@ ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-XX:TieredStopAtLevel=1
 FROM app AS neural-gpu
 # ONNX Runtime would miss these libraries only when a model runs. The node supplies the driver.
 RUN for library in libcudart.so.12 libcublas.so.12 libcublasLt.so.12 libcurand.so.10 libcudnn.so.9; do \
-    /sbin/ldconfig -p | grep -qF "$library " \
-    || { echo "The base image lacks $library. Set SWARM_BASE_IMAGE to an Ubuntu with CUDA 12 and cuDNN 9." >&2; exit 1; }; \
+    case $(/sbin/ldconfig -p) in \
+      *"$library "*) ;; \
+      *) echo "The base image lacks $library. Set SWARM_BASE_IMAGE to an Ubuntu with CUDA 12 and cuDNN 9." >&2; exit 1 ;; \
+    esac; \
   done
 ENTRYPOINT ["/app/neural-or-gateway", "java", "@/app/jvm.args", "-cp", "@/app/classpath"]
 
