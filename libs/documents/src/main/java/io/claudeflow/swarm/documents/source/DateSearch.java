@@ -2,12 +2,16 @@ package io.claudeflow.swarm.documents.source;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,7 +35,12 @@ final class DateSearch {
     private static final Pattern NAME_AND_DAY = pattern(NAME + GAP + DAY + "(?!\\d|[.,:]\\d{1,3}\\b)" + YEAR);
     private static final Pattern YEAR_AND_NAME = pattern(
             "(?<year>\\d{4})" + GAP + "(?:m\\. )?" + NAME + GAP + DAY + END + "(?!,? \\d{4})");
-    private static final Pattern NAME_AND_YEAR = pattern(NAME + GAP + "(?<year>(?:19|20)\\d\\d)" + END);
+    private static final Pattern NAME_AND_YEAR = pattern(
+            NAME + GAP + "(?<year>(?:19|20)\\d\\d|(?<=['’])\\d\\d)" + END);
+    private static final List<Pattern> MONTH_IN_DIGITS = List.of(
+            pattern("(?<month>0[1-9]|1[0-2])[/.](?<year>(?:19|20)\\d\\d)(?![-/]?\\w|[.,:]\\d)"),
+            pattern("(?<year>(?:19|20)\\d\\d)[-/](?<month>0[1-9]|1[0-2])(?![-/]?\\w|[.,:]\\d)"));
+    private static final Pattern NEXT_NAME = Pattern.compile("\\h\\p{Lu}\\p{L}*+");
     private static final Pattern TIME = pattern(
             "\\D{1,8}([01]?\\d|2[0-3])[:h]([0-5]\\d)(?::\\d\\d)?(?:\\h?([ap])\\.?m\\b)?");
     private static final int MONTHS = 12;
@@ -39,6 +48,9 @@ final class DateSearch {
     private static final int LEAP_YEAR = 2000;
     private static final int YEAR_DIGITS = 4;
     private static final int MAX_NAME_AND_GAP = 24;
+    private static final int MIDDLE_OF_MONTH = 15;
+    /** Two digits before so many different names are the year of a table's rows. */
+    private static final int NAMES_AFTER_A_YEAR = 3;
 
     private final Hits hits;
     /** The separators of the dates that can only begin with the day, and of those that can only begin with the month. */
@@ -47,6 +59,11 @@ final class DateSearch {
     private final Set<Integer> wantedYears;
     /** The file's complete dates. One that has two readings is in the first period with the day first, and in the second with the month first. */
     private final List<DocumentPeriod> periods = List.of(new DocumentPeriod(), new DocumentPeriod());
+    private final List<BeforeName> undecided = new ArrayList<>();
+    private final Map<String, Set<String>> namesByYear = new HashMap<>();
+
+    /** A date whose year of two digits may be the beginning of a name, as in "28 DEC 24 Hour Fitness". */
+    private record BeforeName(List<LocalDate> readings, Section section, MatchResult date) {}
 
     DateSearch(List<Section> file, Hits hits) {
         this.hits = hits;
@@ -97,7 +114,9 @@ final class DateSearch {
         var taken = new BitSet();
         scan(NUMERIC, section, date -> {
             if (!taken.get(date.start())) {
-                offerComplete(numeric(date), isOpen(date), section, date, taken);
+                var readings = numeric(date).toList();
+                take(readings, date, taken);
+                offerComplete(readings, isOpen(date), section, date);
             }
         });
         // Eight digits may just as well be a number, so they are not taken.
@@ -105,7 +124,7 @@ final class DateSearch {
                 .forEach(day -> {
                     // Eight digits may be the number of an invoice.
                     if (!date.group().chars().allMatch(Character::isDigit)) {
-                        periods.forEach(period -> period.add(day));
+                        addToPeriods(day, section, date);
                     }
                     offer(day, false, section, date);
                 }));
@@ -113,26 +132,41 @@ final class DateSearch {
             scan(pattern, section, date -> {
                 var year = date.group("year");
                 if (year != null && !taken.get(date.start()) && !isBetweenTwoDates(date, section)) {
-                    offerComplete(named(date, years(year), mayBeWanted(year, date.group("day"))), false, section, date,
+                    offerNamed(named(date, years(year), mayBeWanted(year, date.group("day"))).toList(), section, date,
                             taken);
                 }
             });
         }
         if (!wantedYears.isEmpty()) {
-            scan(NAME_AND_YEAR, section, month -> {
-                if (!taken.get(month.start("year"))) {
-                    MonthNames.of(month.group("name"), false)
-                            .stream()
-                            .map(number -> YearMonth.of(Integer.parseInt(month.group("year")), number).atEndOfMonth())
-                            .forEach(end -> periods.forEach(period -> period.add(end)));
-                }
-            });
+            findMonths(section, taken);
         }
         return taken;
     }
 
+    /** A statement may name only its month, as in "January 2024", "Jan '24", "01/2024" or "2024-01". */
+    private void findMonths(Section section, BitSet taken) {
+        scan(NAME_AND_YEAR, section, month -> MonthNames.of(month.group("name"), false)
+                .forEach(number -> addMonth(number, section, month, taken)));
+        MONTH_IN_DIGITS.forEach(pattern -> scan(pattern, section, month -> {
+            // After a letter or a separator, it is a part of a code such as INV-2024-01.
+            if (month.start() == 0 || !Characters.isSignificant(section.text.charAt(month.start() - 1))
+                    && "-/".indexOf(section.text.charAt(month.start() - 1)) < 0) {
+                addMonth(Integer.parseInt(month.group("month")), section, month, taken);
+            }
+        }));
+    }
+
+    private void addMonth(int number, Section section, Matcher month, BitSet taken) {
+        if (!taken.get(month.start("year"))) {
+            var middle = LocalDate.of(years(month.group("year")).getFirst(), number, MIDDLE_OF_MONTH);
+            // An empty place keeps it from beginning a stated period, whose ends are days.
+            periods.forEach(period -> period.add(middle, section, month.start(), month.start()));
+        }
+    }
+
     /** Call it after {@link #findComplete} for all sections. */
     void findWithoutYear(Section section, BitSet taken) {
+        decideYearsBeforeNames();
         if (wantedYears.isEmpty() || periods.getFirst().isEmpty()) {
             return;
         }
@@ -150,7 +184,8 @@ final class DateSearch {
         });
         for (var pattern : List.of(DAY_AND_NAME, NAME_AND_DAY)) {
             scan(pattern, section, date -> {
-                if (!taken.get(date.start("name")) && !taken.get(date.start("day"))) {
+                if (!taken.get(date.start("name")) && !taken.get(date.start("day"))
+                        && !date.group().matches(".*['’]\\d\\d")) {
                     named(date, wantedYears, false).filter(this::fitsPeriod)
                             .forEach(day -> offer(day, false, section, date));
                 }
@@ -229,13 +264,47 @@ final class DateSearch {
                 .map(year -> LocalDate.of(year, month, day));
     }
 
-    private void offerComplete(Stream<LocalDate> readings, boolean open, Section section, Matcher date, BitSet taken) {
-        readings.forEach(day -> {
+    private static void take(List<LocalDate> readings, MatchResult date, BitSet taken) {
+        if (!readings.isEmpty()) {
             taken.set(date.start(), date.end());
+        }
+    }
+
+    private void offerNamed(List<LocalDate> readings, Section section, Matcher date, BitSet taken) {
+        take(readings, date, taken);
+        var year = date.group("year");
+        var name = NEXT_NAME.matcher(section.text).region(date.end(), section.text.length());
+        if (!readings.isEmpty() && !hits.wantsAll() && date.group().endsWith(" " + year) && year.length() == 2
+                && name.lookingAt()) {
+            undecided.add(new BeforeName(readings, section, date.toMatchResult()));
+            namesByYear.computeIfAbsent(year, _ -> new HashSet<>()).add(name.group());
+        } else {
+            offerComplete(readings, false, section, date);
+        }
+    }
+
+    /** A date that is not accepted here leaves its year open, and so is found in no year. */
+    private void decideYearsBeforeNames() {
+        for (var one : undecided) {
+            if (periods.getFirst().isEmpty() || one.readings().stream().anyMatch(this::fitsPeriod)
+                    || namesByYear.getOrDefault(one.date().group("year"), Set.of()).size() >= NAMES_AFTER_A_YEAR) {
+                offerComplete(one.readings(), false, one.section(), one.date());
+            }
+        }
+        undecided.clear();
+    }
+
+    private void addToPeriods(LocalDate day, Section section, MatchResult date) {
+        periods.forEach(period -> period.add(day, section, date.start(), date.end()));
+    }
+
+    private void offerComplete(List<LocalDate> readings, boolean open, Section section, MatchResult date) {
+        readings.forEach(day -> {
             if (open) {
-                periods.get(day.getDayOfMonth() == Integer.parseInt(date.group(1)) ? 0 : 1).add(day);
+                periods.get(day.getDayOfMonth() == Integer.parseInt(date.group(1)) ? 0 : 1)
+                        .add(day, section, date.start(), date.end());
             } else {
-                periods.forEach(period -> period.add(day));
+                addToPeriods(day, section, date);
             }
             if (isWanted(day.getYear())) {
                 offer(day, open, section, date);
@@ -245,7 +314,7 @@ final class DateSearch {
     }
 
     /** @param open whether the date has another reading */
-    private void offer(LocalDate day, boolean open, Section section, Matcher date) {
+    private void offer(LocalDate day, boolean open, Section section, MatchResult date) {
         hits.offerDate(new Term.Day(day), open, section, date.start(), date.end());
         var time = TIME.matcher(section.text).region(date.end(), section.text.length());
         if (time.lookingAt()) {
