@@ -25,7 +25,9 @@ public sealed interface CellValue {
         private static final int LAST_YEAR = 9_999;
         /** Quoted and escaped text, colours, conditions and currencies. */
         private static final Pattern LITERALS = Pattern
-                .compile("(?i)\"[^\"]*\"|[\\\\_*].|\\[(?![hms]+])[^]]*]|General");
+                .compile("(?i)\"[^\"]*\"|[\\\\_*].|\\[(?![hms]+])[^]]*]");
+        /** A format of an amount. Its letters are a unit without quotation marks, as in {@code #,##0 USD}, and no parts of a date. */
+        private static final Pattern AMOUNT = Pattern.compile("(?i)(?!.*(?:yy|dd|mmm|h:m|\\bs+]?[.,]0))[^;]*[#0?]");
         private static final Pattern DAY = Pattern.compile("(?i)[dy]|mmm");
         private static final Pattern DATE_OR_TIME = Pattern.compile("(?i)[dyhms]");
         private static final Pattern DAY_OF_MONTH = Pattern.compile("(?i)d");
@@ -90,8 +92,10 @@ public sealed interface CellValue {
         }
 
         private boolean formatHas(Pattern symbols) {
-            return symbols.matcher(LITERALS.matcher(format).replaceAll(found -> found.group().equals("\\-") ? "-" : ""))
-                    .find();
+            var code = LITERALS.matcher(format)
+                    .replaceAll(found -> found.group().equals("\\-") ? "-" : "")
+                    .replaceAll("(?i)" + GENERAL, "#");
+            return symbols.matcher(AMOUNT.matcher(code).lookingAt() ? code.replaceAll("\\p{Alpha}", "") : code).find();
         }
     }
 }

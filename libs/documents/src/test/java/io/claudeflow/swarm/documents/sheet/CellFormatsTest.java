@@ -2,8 +2,10 @@ package io.claudeflow.swarm.documents.sheet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CellFormatsTest {
     @ParameterizedTest
@@ -46,8 +48,22 @@ class CellFormatsTest {
             45274      | mmm-yy                 | 2023-12-14
             45261      | mmm-yy                 | Dec-23
             0.5        | h:mm                   | 12:00
+            1234.56    | #,##0 USD              | 1234.56 USD
+            1234.56    | #,##0 CHF              | 1234.56 CHF
+            1234.56    | DKK #,##0.00           | DKK 1,234.56
+            45274      | General USD            | 45274 USD
+            0.00001    | mm:ss.0                | 00:00.9
             """)
     void aReaderGetsWhatAFormatHides(double value, String format, String read) {
         assertEquals(read, new ExactFormats(false).formatRawCellContents(value, 164, format));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#,##0 USD", "#,##0.00 SEK", "0 days", "Rs.0.00"})
+    void aUnitWithoutQuotationMarksLeavesAnAmountANumber(String format) {
+        var amount = new CellValue.Numeric(1234.56, format);
+
+        assertEquals(Optional.empty(), amount.date());
+        assertEquals(Optional.of("1234.56"), amount.digits());
     }
 }
