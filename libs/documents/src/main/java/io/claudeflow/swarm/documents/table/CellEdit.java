@@ -3,7 +3,7 @@ package io.claudeflow.swarm.documents.table;
 /**
  * A value that a person has typed into a table, or has confirmed there as it was.
  *
- * @param item the name of the row's item, which only serves messages
+ * @param item the name of the row's item
  * @param content as in {@link OutputTable.Origin}
  * @param path as in {@link OutputTable#paths}
  * @param element as in {@link OutputTable.Origin}

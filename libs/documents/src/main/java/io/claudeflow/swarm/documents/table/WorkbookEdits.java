@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -102,10 +103,14 @@ public final class WorkbookEdits {
             if (changed.stream().map(Book.Edit::value).distinct().count() > 1) {
                 warnings.accept("the cells " + places(changed)
                         + " show the same value of an answer, but were changed in different ways; they stay, and none is stored as a correction");
+            } else if (!changed.isEmpty() || same.stream().allMatch(Book.Edit::withdrawn)) {
+                distinct.add(convert((changed.isEmpty() ? same : changed).getFirst()));
             } else {
-                distinct.add(convert(changed.isEmpty()
-                        ? same.stream().filter(edit -> !edit.withdrawn()).findFirst().orElse(same.getFirst())
-                        : changed.getFirst()));
+                // Each of several equal files is confirmed in its own row.
+                var items = new HashSet<String>();
+                same.stream()
+                        .filter(edit -> !edit.withdrawn() && items.add(edit.item()))
+                        .forEach(edit -> distinct.add(convert(edit)));
             }
         }
         return distinct;

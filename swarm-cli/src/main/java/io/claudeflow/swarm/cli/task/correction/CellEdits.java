@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -57,7 +58,7 @@ public final class CellEdits {
             values.put(relative, new Correction.Value(Answers.of(edit.value()),
                     list.isEmpty() ? MissingNode.getInstance() : element.json().at(relative), edit.changed(), now, ""));
         }
-        return new Correction(edit.content(), edit.item(), element, values, !edit.changed(), "");
+        return new Correction(edit.content(), edit.item(), element, values, !edit.changed(), Set.of(edit.item()), "");
     }
 
     /** Makes the edits that have a place in this answer. */
@@ -102,7 +103,7 @@ public final class CellEdits {
                 .keySet()
                 .stream()
                 .filter(relative -> row.confirmed() && !left.containsKey(relative))
-                .forEach(relative -> revision.add(new Edit.Confirm(0, element + relative)));
+                .forEach(relative -> revision.confirm(element + relative, row.copies()));
         return row.with(left, row.confirmed());
     }
 

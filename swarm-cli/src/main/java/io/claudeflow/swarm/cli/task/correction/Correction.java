@@ -8,8 +8,10 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,15 +21,17 @@ import java.util.stream.Stream;
  * @param item the name that the item had, which only serves messages
  * @param values by their JSON pointers, from the element on
  * @param confirmed whether the person has confirmed a row, and not only corrected values in it
+ * @param copies the names of the duplicate files in whose rows the person has confirmed it
  * @param fingerprint finds documents that are similar to this one; empty: none of its values has a place
  */
 public record Correction(String content, String item, Element element, SortedMap<String, Value> values,
-        boolean confirmed, String fingerprint) {
+        boolean confirmed, Set<String> copies, String fingerprint) {
     private static final String ID_PREFIX = "c-";
     private static final int ID_DIGITS = 12;
 
     public Correction {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+        copies = confirmed ? Set.copyOf(copies) : Set.of();
         fingerprint = values.values().stream().allMatch(value -> value.place().isEmpty()) ? "" : fingerprint;
     }
 
@@ -86,7 +90,13 @@ public record Correction(String content, String item, Element element, SortedMap
     }
 
     Correction with(SortedMap<String, Value> others, boolean isConfirmed) {
-        return new Correction(content, item, element, others, isConfirmed, fingerprint);
+        return new Correction(content, item, element, others, isConfirmed, copies, fingerprint);
+    }
+
+    /** A confirmation in the row of the first file accepts no duplicate, even if a later run has that file as one. */
+    public Correction withoutCopy(String first) {
+        return new Correction(content, item, element, values, confirmed,
+                copies.stream().filter(name -> !name.equals(first)).collect(Collectors.toSet()), fingerprint);
     }
 
     /** Names each of its values, and its confirmation, among those of its content. */
@@ -106,6 +116,7 @@ public record Correction(String content, String item, Element element, SortedMap
         other.values.forEach((pointer, value) -> merged.merge(pointer, value,
                 (first, second) -> first.time().isAfter(second.time()) ? first : second));
         return new Correction(content, item, element, merged, confirmed || other.confirmed,
+                Stream.concat(copies.stream(), other.copies.stream()).collect(Collectors.toSet()),
                 fingerprint.isEmpty() ? other.fingerprint : fingerprint);
     }
 }

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Instant;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A correction as it is stored: its content, its fingerprint and a JSON object, with tabs between them. A table needs the first two of every
@@ -30,6 +31,7 @@ record CorrectionLine(String text) {
         if (correction.confirmed()) {
             json.put("confirmed", true);
         }
+        correction.copies().stream().sorted().forEach(name -> json.withArrayProperty("confirmedCopies").add(name));
         var values = json.putObject("values");
         correction.values().forEach((pointer, value) -> {
             var stored = values.putObject(pointer);
@@ -98,6 +100,8 @@ record CorrectionLine(String text) {
                         json.path("exactOnly").asBoolean())
                 : Correction.Element.NONE;
         return new Correction(content(), json.path("item").asText(), element, values,
-                json.path("confirmed").asBoolean(), fingerprint());
+                json.path("confirmed").asBoolean(),
+                json.path("confirmedCopies").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+                fingerprint());
     }
 }

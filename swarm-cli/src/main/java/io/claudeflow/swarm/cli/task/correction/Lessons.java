@@ -43,6 +43,6 @@ public final class Lessons {
         values.replaceAll((pointer, value) -> new Correction.Value(value.value(), value.was(), value.changed(),
                 value.time(), lesson.places().getOrDefault(pointer, "")));
         return new Correction(correction.content(), correction.item(), correction.element(), values,
-                correction.confirmed(), lesson.fingerprint());
+                correction.confirmed(), correction.copies(), lesson.fingerprint());
     }
 }

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Turns the edits of one answer into the corrections of its item's content. It has no side effects but those on its {@link Tally}. */
@@ -37,6 +38,7 @@ public final class Revision {
     private static final class Draft {
         private final String list;
         private final TreeMap<String, Correction.Value> values = new TreeMap<>();
+        private final Set<String> copies = new HashSet<>();
         private boolean confirmed;
 
         Draft(String list) {
@@ -54,6 +56,15 @@ public final class Revision {
 
     /** Throws Invalid if the answer has no such value. */
     public void add(Edit edit) {
+        add(edit, Set.of(subject.item()));
+    }
+
+    /** @param items those in whose rows the person has confirmed the value */
+    void confirm(String pointer, Set<String> items) {
+        add(new Edit.Confirm(0, pointer), items);
+    }
+
+    private void add(Edit edit, Set<String> items) {
         if (hasUndone && !(edit instanceof Edit.Undo)) {
             refresh();
         }
@@ -68,7 +79,7 @@ public final class Revision {
         }
         switch (edit) {
             case Edit.Correct correct -> correct(pointer, correct.value());
-            case Edit.Confirm _ -> confirm(pointer);
+            case Edit.Confirm _ -> confirmAll(pointer, items);
             case Edit.Undo _ -> undo(pointer);
         }
     }
@@ -117,7 +128,7 @@ public final class Revision {
             }
             revised.add(new Correction(subject.content(), subject.item(),
                     row.isEmpty() ? Correction.Element.NONE : answer.elements(draft.list).describe(row, draft.values),
-                    draft.values, draft.confirmed, old == null ? "" : old.fingerprint()));
+                    draft.values, draft.confirmed, draft.copies, old == null ? "" : old.fingerprint()));
         });
         corrections.stream().filter(correction -> !replaced.contains(correction)).forEach(revised::add);
         revised.removeIf(Correction::isEmpty);
@@ -185,10 +196,10 @@ public final class Revision {
         return applied == null ? answer.json().at(pointer) : applied.was();
     }
 
-    private void confirm(String pointer) {
+    private void confirmAll(String pointer, Set<String> items) {
         var present = answer.json().at(pointer);
         if (present.isContainerNode() && !present.isEmpty()) {
-            parts(present, pointer).keySet().forEach(this::confirm);
+            parts(present, pointer).keySet().forEach(part -> confirmAll(part, items));
             return;
         }
         var address = address(pointer);
@@ -202,6 +213,10 @@ public final class Revision {
         if (isNew || !draft.confirmed) {
             tally.confirmed(subject.content(), address.row());
         }
+        if (!draft.confirmed) {
+            draft.copies.clear();
+        }
+        draft.copies.addAll(items);
         draft.confirmed = true;
     }
 
@@ -258,6 +273,7 @@ public final class Revision {
             if (old != null) {
                 draft.values.putAll(old.values());
                 draft.confirmed = old.confirmed();
+                draft.copies.addAll(old.copies());
             }
             return draft;
         });

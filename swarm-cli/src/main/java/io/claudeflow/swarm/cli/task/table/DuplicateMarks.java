@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.cli.task.correction.Correction;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.Function;
 
 /** Marks each further document with the same bytes as to check, because a sum over the table would count its values again. */
 final class DuplicateMarks {
@@ -10,8 +12,12 @@ final class DuplicateMarks {
 
     private DuplicateMarks() {}
 
-    /** Call it after the corrections are applied. These belong to the content, so a confirmation of the first file must not clear the mark. */
-    static void add(List<JsonNode> runs) {
+    /**
+     * Call it after the corrections are applied. Only a confirmation in the duplicate's own row clears the mark.
+     *
+     * @param corrections returns those of a content
+     */
+    static void add(List<JsonNode> runs, Function<String, List<Correction>> corrections) {
         var firstByContent = new HashMap<List<String>, String>();
         for (int at = 0; at < runs.size(); at++) {
             var run = runs.get(at);
@@ -25,7 +31,9 @@ final class DuplicateMarks {
                 first = firstByContent.putIfAbsent(List.of(run.path("subtask").asText(), RunContents.of(run)),
                         run.path("item").asText());
             }
-            if (first != null) {
+            if (first != null && corrections.apply(RunContents.of(run))
+                    .stream()
+                    .noneMatch(one -> one.copies().contains(run.path("item").asText()))) {
                 var doubt = SAME + first;
                 RunMarks.change(run, sources -> sources.withArrayProperty("doubts").add(doubt));
                 StoredRuns.changed(runs, at, run);

@@ -75,10 +75,11 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         if (task.resource() != null && TaskEnd.of(task.resource()).isPresent()) {
             corrections.findContents();
         }
-        corrections.apply(TaskCorrections.read(task, runs, memory, warnings));
+        var stored = TaskCorrections.read(task, runs, memory, warnings);
+        corrections.apply(stored);
         DateMarks.settle(runs);
         DerivedMarks.remove(runs, warnings);
-        DuplicateMarks.add(runs);
+        DuplicateMarks.add(runs, stored::of);
         return results;
     }
 

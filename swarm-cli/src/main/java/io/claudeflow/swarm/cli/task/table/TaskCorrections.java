@@ -243,8 +243,10 @@ public final class TaskCorrections {
             var runs = new HashMap<String, JsonNode>();
             results.runs()
                     .stream()
-                    .filter(run -> changes.containsKey(RunContents.of(run)))
+                    .filter(run -> changes.containsKey(RunContents.of(run)) && !run.has("duplicateOf"))
                     .forEach(run -> runs.putIfAbsent(RunContents.of(run), run));
+            runs.forEach((content, first) -> changes.computeIfPresent(content,
+                    (_, own) -> own.stream().map(one -> one.withoutCopy(name(first))).toList()));
             Lessons.attach(changes, content -> runs.getOrDefault(content, MissingNode.getInstance()), teacher);
             return changes;
         });
@@ -271,9 +273,12 @@ public final class TaskCorrections {
     }
 
     private Revision.Subject subject(JsonNode run) {
+        return new Revision.Subject(RunContents.of(run), name(run), CorrectedRun.modelAnswer(run), fields(run));
+    }
+
+    private String name(JsonNode run) {
         var item = run.path("item").asText(run.path("subtask").asText());
-        return new Revision.Subject(RunContents.of(run), results.columns().isEmpty() ? item : "row " + item,
-                CorrectedRun.modelAnswer(run), fields(run));
+        return results.columns().isEmpty() ? item : "row " + item;
     }
 
     private Fields fields(JsonNode run) {

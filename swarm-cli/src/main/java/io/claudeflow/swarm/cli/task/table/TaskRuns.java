@@ -58,10 +58,11 @@ public final class TaskRuns {
                 }
             }
         }
-        corrections.apply(TaskCorrections.read(task, runs, memory, terminal::warn));
+        var stored = TaskCorrections.read(task, runs, memory, terminal::warn);
+        corrections.apply(stored);
         DateMarks.settle(runs);
         DerivedMarks.remove(runs, terminal::warn);
-        DuplicateMarks.add(runs);
+        DuplicateMarks.add(runs, stored::of);
         corrections.summary().forEach(terminal::say);
     }
 

@@ -114,12 +114,22 @@ class CorrectionStoreTest {
                     revised(present, "a.pdf", new Edit.Correct(0, "/total", Answers.read("2.50")),
                             Edit.confirm(0, "/payer"),
                             new Edit.Correct(0, "/bills/0/lines/1/price", TextNode.valueOf("a\tb\n")))));
+            changes.replaceAll((_, own) -> own.stream().map(one -> one.withoutCopy("a.pdf")).toList());
             Lessons.attach(changes, _ -> MissingNode.getInstance(), _ -> Map.of(Sha256.hex("a.pdf"),
                     new Teacher.Lesson("print", Map.of("/total", "after Total", "/payer", "the text"))));
             return changes;
         });
 
         assertEquals(golden(), pages.text(0));
+    }
+
+    @Test
+    void theConfirmationOfADuplicateIsStoredWithItsName() throws InterruptedException, IOException {
+        var content = Sha256.hex("a.pdf");
+        store.change(present -> Map.of(content, revised(present, "a.pdf", Edit.confirm(0, "/payer"))));
+
+        assertEquals(golden("corrections-1-duplicate.txt"), pages.text(0));
+        assertEquals(Set.of("a.pdf"), store.read().of(content).getFirst().copies());
     }
 
     @Test

@@ -84,6 +84,27 @@ class CorrectedRunTest {
         return corrected(answer, "{}").path("result").asText().replace('"', '\'');
     }
 
+    @Test
+    void onlyItsOwnConfirmationClearsTheMarkOfADuplicate() {
+        editWorkbook("{'payer':'Ada'}", cell("/payer", "", 0, "Ada", false));
+        assertEquals(List.of("b.pdf", "c.pdf"), markedDuplicates());
+
+        editWorkbook("{'payer':'Ada'}", new CellEdit("c.pdf", CONTENT, "/payer", "", JsonCells.Cell.of("Ada"), false));
+        assertEquals(List.of("b.pdf"), markedDuplicates());
+
+        edit("{'payer':'Ada'}", "'undo': true");
+        assertEquals(List.of("b.pdf", "c.pdf"), markedDuplicates());
+    }
+
+    private List<String> markedDuplicates() {
+        var runs = Stream.of("b.pdf", "c.pdf")
+                .<JsonNode>map(item -> corrected("{'payer':'Ada'}", "{'phase':'Completed','duplicateOf':'a.pdf'}")
+                        .put("item", item))
+                .collect(Collectors.toList());
+        DuplicateMarks.add(runs, _ -> stored);
+        return runs.stream().filter(DuplicateMarks::isMarked).map(run -> run.path("item").asText()).toList();
+    }
+
     /** Turns "tea 1; jam 2" into an answer. */
     private static String lines(String brief) {
         return Stream.of(brief.split("; "))
