@@ -49,7 +49,7 @@ public final class DocumentReader implements Closeable {
     public Document read(String name, FileVersion file, Options options) throws IOException {
         var kind = DocumentKind.of(name, file);
         if (isPlain(kind, file, options)) {
-            return new Document.Text(plainText(name, file, options));
+            return new Document.Text(plainText(name, file, options, warnings));
         }
         var job = switch (kind) {
             case PDF -> options.takesPdf() ? Conversion.Job.PDF_CHECK : Conversion.Job.SECTIONS;
@@ -84,7 +84,7 @@ public final class DocumentReader implements Closeable {
         if (kind == DocumentKind.PICTURE) {
             return List.of(new Passage("", 0, "", true));
         } else if (isPlain(kind, file, options)) {
-            return List.of(new Passage("", 0, plainText(name, file, options), false));
+            return List.of(new Passage("", 0, plainText(name, file, options, warnings), false));
         }
         var result = convert(Conversion.Job.SECTIONS, name, file);
         reserveOnce(result.textBytes());
@@ -110,7 +110,7 @@ public final class DocumentReader implements Closeable {
         try {
             String text;
             if (isPlain(kind, file, options)) {
-                text = plainText(name, file, options);
+                text = plainText(name, file, options, _ -> {});
                 if (Sha256.hex(text).equals(file.digest())) {
                     return "";
                 }
@@ -131,10 +131,11 @@ public final class DocumentReader implements Closeable {
                 : kind == DocumentKind.PLAIN && !EncodedFile.mayBeIn(file);
     }
 
-    private String plainText(String name, FileVersion file, Options options) throws IOException {
+    private String plainText(String name, FileVersion file, Options options, Consumer<String> doubts)
+            throws IOException {
         PlainText.checkSize(name, file);
         reserveOnce(file.size() + options.otherBytes());
-        return PlainText.read(name, file);
+        return PlainText.read(name, file, doubts);
     }
 
     /** Extracts a range of pages from a PDF that {@link #read} has returned. Pages count from 0. The result can be sent only until the next call. */

@@ -106,7 +106,7 @@ public final class EarlierReading {
         boolean wasWindows = keptWarnings.stream().anyMatch(warning -> warning.contains(READ_AS_WINDOWS));
         try {
             if (DocumentReader.isPlain(DocumentKind.of(name, file), file, options)) {
-                var text = PlainText.read(name, file);
+                var text = PlainText.read(name, file, _ -> {});
                 return warning(text.equals(unicodeOrWindows(file.bytes())) ? List.of() : List.of(GARBLED));
             }
             try (var result = Converted.of(new Conversion.Request(Conversion.Job.MISREAD_SECTIONS, name, List.of()),

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.documents;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.documents.text.Encodings;
 
 /**
  * Writes and recognizes the warnings which say that a model did not get a part of its item. Such a warning makes the item to check. The kind is part
@@ -23,7 +24,7 @@ public final class Gaps {
     }
 
     public static boolean isGap(String warning) {
-        return warning.startsWith(HEADING) || warning.endsWith(POSSIBLE);
+        return warning.startsWith(HEADING) || warning.endsWith(POSSIBLE) || warning.endsWith(Encodings.UNCERTAIN);
     }
 
     /** Adds the names of the attached files that a warning is about. */
@@ -32,9 +33,10 @@ public final class Gaps {
         return warning.startsWith(HEADING) ? certain(named) : named;
     }
 
-    /** Whether the warning is a reason to check this answer. */
+    /** Whether the warning is a reason to check this answer. An uncertain encoding is one if the answer has a special character. */
     public static boolean castsDoubt(String warning, JsonNode answer) {
-        return warning.startsWith(HEADING) || warning.endsWith(POSSIBLE) && hasEmptyValue(answer);
+        return warning.startsWith(HEADING) || warning.endsWith(POSSIBLE) && hasEmptyValue(answer)
+                || warning.endsWith(Encodings.UNCERTAIN) && answer.toString().chars().anyMatch(one -> one > Byte.MAX_VALUE);
     }
 
     /** Returns the warning without its heading. */

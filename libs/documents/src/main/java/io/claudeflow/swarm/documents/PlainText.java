@@ -3,6 +3,7 @@ package io.claudeflow.swarm.documents;
 import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Reads a file that no parser is needed for. */
@@ -16,21 +17,21 @@ public final class PlainText {
     private PlainText() {}
 
     /** Throws IOException with a sentence that names the file and the cause. */
-    public static String read(String name, FileVersion file) throws IOException {
+    public static String read(String name, FileVersion file, Consumer<String> warnings) throws IOException {
         checkSize(name, file);
-        return decode(name, file);
+        return decode(name, file, warnings);
     }
 
     /** The same for a text that may be longer than the limit, because the {@link EncodedFile}s are still to be taken out of it. */
-    public static String readWithFiles(String name, FileVersion file) throws IOException {
+    public static String readWithFiles(String name, FileVersion file, Consumer<String> warnings) throws IOException {
         if (file.size() > MAX_BYTES_WITH_FILES || !EncodedFile.mayBeIn(file)) {
             checkSize(name, file);
         }
-        return decode(name, file);
+        return decode(name, file, warnings);
     }
 
-    private static String decode(String name, FileVersion file) throws IOException {
-        var text = Encodings.decode(file.bytes());
+    private static String decode(String name, FileVersion file, Consumer<String> warnings) throws IOException {
+        var text = Encodings.decode(file.bytes(), null, warnings);
         if (BINARY.matcher(text).find()) {
             throw new IOException(name + UNKNOWN_FORMAT);
         }

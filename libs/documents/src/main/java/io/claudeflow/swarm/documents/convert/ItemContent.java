@@ -113,7 +113,7 @@ final class ItemContent {
                 case PLAIN -> {
                     var skipped = new SkippedContent();
                     var text = new EncodedAttachments(attachments, skipped, warn)
-                            .outOfText(PlainText.readWithFiles(name, FileVersion.of(file)));
+                            .outOfText(PlainText.readWithFiles(name, FileVersion.of(file), warn));
                     skipped.warning().ifPresent(warn);
                     output.add(new Passage(label, 0, text, false), null);
                 }

@@ -127,7 +127,7 @@ final class MailText {
         out.breakLine(2);
         for (var name : HEADERS) {
             for (var field : message.getHeader().getFields(name)) {
-                var raw = Encodings.decode(field.getRaw().toByteArray());
+                var raw = Encodings.decode(field.getRaw().toByteArray(), null, warnings);
                 out.append(name + ": "
                         + DecoderUtil
                                 .decodeEncodedWords(MimeUtil.unfold(raw.substring(raw.indexOf(':') + 1)),
@@ -205,7 +205,7 @@ final class MailText {
                 ? type.getCharset()
                 : null;
         try (var in = body.getInputStream()) {
-            var decoded = TextDecoder.plain(Encodings.decode(in.readAllBytes(), declared));
+            var decoded = TextDecoder.plain(Encodings.decode(in.readAllBytes(), declared, warnings));
             var text = html
                     ? OfficeText.ofHtml(new EncodedAttachments(attachments, skipped, warnings).outOfHtml(decoded),
                             skipped, warnings)
@@ -225,7 +225,7 @@ final class MailText {
             // A text file does not name its encoding itself.
             var content = declared != null && part.getMimeType().matches("text/(plain|csv|html)")
                     && name(part).matches("(?is).*\\.(txt|[ct]sv|html?)")
-                            ? new ByteArrayInputStream(TextDecoder.plain(Encodings.decode(in.readAllBytes(), declared))
+                            ? new ByteArrayInputStream(TextDecoder.plain(Encodings.decode(in.readAllBytes(), declared, warnings))
                                     .getBytes(StandardCharsets.UTF_8))
                             : in;
             attachments.add(name(part), content).ifPresentOrElse(name -> {

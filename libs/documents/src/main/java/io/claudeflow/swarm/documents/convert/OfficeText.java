@@ -71,7 +71,8 @@ final class OfficeText {
         var skipped = new SkippedContent();
         var text = switch (type.getSubtype()) {
             case "html" -> ofHtml(new EncodedAttachments(attachments, skipped, warnings)
-                    .outOfHtml(TextDecoder.plain(Encodings.decode(Files.readAllBytes(file)))), skipped, warnings);
+                    .outOfHtml(TextDecoder.plain(Encodings.decode(Files.readAllBytes(file), null, warnings))),
+                    skipped, warnings);
             case "rfc822" -> {
                 try (var in = Files.newInputStream(file)) {
                     yield MailText.read(in, skipped, attachments, warnings);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -72,8 +73,8 @@ record CsvRows(char separator, List<Row> rows) {
     }
 
     /** Throws IllegalArgumentException for a binary file. */
-    static String decode(byte[] saved) {
-        return normalized(Encodings.decode(saved));
+    static String decode(byte[] saved, Consumer<String> notices) {
+        return normalized(Encodings.decode(saved, null, notices));
     }
 
     /** Unifies the ends of lines, and removes byte order marks. Throws IllegalArgumentException for the text of a binary file. */

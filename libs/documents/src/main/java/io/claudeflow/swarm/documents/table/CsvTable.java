@@ -36,7 +36,7 @@ public final class CsvTable {
         this.options = options;
         this.notices = notices;
         try {
-            var all = CsvRows.of(CsvRows.decode(saved));
+            var all = CsvRows.of(CsvRows.decode(saved, this::notice));
             var table = TableBounds.of(all.rows());
             separator = all.separator();
             rows = separator == ',' && splitsDecimals(table)

@@ -47,7 +47,8 @@ public final class InputBatches {
             start = in.readNBytes(HEAD_SIZE);
         }
         long size = Files.size(file);
-        var charset = Encodings.of(file);
+        var doubts = new ArrayList<String>();
+        var charset = Encodings.of(file, doubts::add);
         var head = new String(start, charset);
         if (InputTable.isWorkbook(start, sheet) || size <= HEAD_SIZE || size <= MAX_FENCED_BYTES && isFenced(head)) {
             InputTable.require(size <= MAX_WORKBOOK_BYTES,
@@ -55,6 +56,7 @@ public final class InputBatches {
             receiver.accept(InputTable.read(Files.readAllBytes(file), sheet, ANY_ROWS, notices));
             return;
         }
+        doubts.forEach(notices);
         try {
             new InputBatches(notices, receiver).readText(file, charset);
         } catch (UncheckedIOException e) {

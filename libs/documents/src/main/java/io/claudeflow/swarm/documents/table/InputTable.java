@@ -46,7 +46,7 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
     public static InputTable read(byte[] saved, @Nullable String sheet, int maxRows, Consumer<String> notices) {
         var table = isWorkbook(saved, sheet)
                 ? ofSheet(SheetRows.read(saved, sheet, maxRows, notices), notices)
-                : ofText(MarkdownFence.content(CsvRows.decode(saved), notices), maxRows, notices);
+                : ofText(MarkdownFence.content(CsvRows.decode(saved, notices), notices), maxRows, notices);
         require(!table.rows.isEmpty(), "it has no row below its header");
         require(table.rows.size() <= maxRows,
                 "it has more than " + maxRows

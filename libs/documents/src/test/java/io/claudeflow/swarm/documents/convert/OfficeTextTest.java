@@ -157,7 +157,7 @@ class OfficeTextTest {
                 """));
         assertEquals("Müller 5[hidden: 0]",
                 files.read("a.html", "<style>" + "p {}".repeat(10_000) + "</style>Müller 5<span hidden>0</span>"));
-        assertEquals("5 €", Encodings.decode(new byte[]{'5', ' ', (byte) 0x80}, "iso-8859-1"));
+        assertEquals("5 €", Encodings.decode(new byte[]{'5', ' ', (byte) 0x80}, "iso-8859-1", _ -> {}));
         assertEquals("Müller", files.read("a.html", "<meta charset=iso-8859-1>Müller"));
     }
 
