@@ -121,7 +121,8 @@ abstract class FixScenarios {
         files.provider.model = turn -> turn.outputs().isEmpty() ? rewrite : "SAY Done.";
 
         terminal.exitsWith(1, FIX + " --apply").says("drops code", "keep existing code").doesNotSay("Proven:");
-        terminal.ok("swarm task submit --wait --name rewritten --input . --tool shell --prompt 'Correct f.'");
+        terminal.exitsWith(1, "swarm task submit --wait --name rewritten --input . --tool shell --prompt 'Correct f.'")
+                .says("keep existing code");
         terminal.exitsWith(1, "swarm task diff --apply rewritten").says("keep existing code");
         terminal.ok("grep wrong f");
 

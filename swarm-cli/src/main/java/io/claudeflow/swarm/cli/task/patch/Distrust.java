@@ -37,7 +37,8 @@ public record Distrust(List<String> reasons) {
     /** Also reads the patch of a prompt without candidates, because its status does not tell whether it drops code. */
     public static Distrust ofEnded(KubeApi api, KubeObject ended, NamedTask.Lookup lookup) throws InterruptedException {
         var recorded = of(ended);
-        if (recorded.exists() || !isPrompt(ended) || !ended.text("status.decision.winner").isEmpty()) {
+        boolean hasPatch = ended.json().at("/status/data").findValuesAsText("kind").contains("changes");
+        if (recorded.exists() || !hasPatch || !isPrompt(ended) || !ended.text("status.decision.winner").isEmpty()) {
             return recorded;
         }
         try {
