@@ -200,7 +200,7 @@ class PullRequestTasksTest extends ReconcilerFixture {
         repository.openIssue("The total is wrong", "").label("swarm", "maintainer");
         TestTasks.secret(swarm, "writer", Map.of("token", server.token("swarm")));
         var template = swarm.apply(SwarmTask.class, "issues",
-                "{task: ./fix.sh, pullRequest: {}, budget: {tokens: 1000}, schedule: {cron: '@every 2m'}, repositories: {issueLabel: swarm, "
+                "{task: ./fix.sh, sandbox: false, pullRequest: {}, budget: {tokens: 1000}, schedule: {cron: '@every 2m'}, repositories: {issueLabel: swarm, "
                         + repositories + "}}");
         assertContains("could make a model read the token", reconciled(template).message());
 
