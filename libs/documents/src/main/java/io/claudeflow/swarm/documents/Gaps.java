@@ -36,7 +36,8 @@ public final class Gaps {
     /** Whether the warning is a reason to check this answer. An uncertain encoding is one if the answer has a special character. */
     public static boolean castsDoubt(String warning, JsonNode answer) {
         return warning.startsWith(HEADING) || warning.endsWith(POSSIBLE) && hasEmptyValue(answer)
-                || warning.endsWith(Encodings.UNCERTAIN) && answer.toString().chars().anyMatch(one -> one > Byte.MAX_VALUE);
+                || warning.endsWith(Encodings.UNCERTAIN)
+                        && answer.toString().chars().anyMatch(one -> one > Byte.MAX_VALUE);
     }
 
     /** Returns the warning without its heading. */

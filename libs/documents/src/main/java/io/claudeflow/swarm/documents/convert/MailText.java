@@ -225,8 +225,9 @@ final class MailText {
             // A text file does not name its encoding itself.
             var content = declared != null && part.getMimeType().matches("text/(plain|csv|html)")
                     && name(part).matches("(?is).*\\.(txt|[ct]sv|html?)")
-                            ? new ByteArrayInputStream(TextDecoder.plain(Encodings.decode(in.readAllBytes(), declared, warnings))
-                                    .getBytes(StandardCharsets.UTF_8))
+                            ? new ByteArrayInputStream(
+                                    TextDecoder.plain(Encodings.decode(in.readAllBytes(), declared, warnings))
+                                            .getBytes(StandardCharsets.UTF_8))
                             : in;
             attachments.add(name(part), content).ifPresentOrElse(name -> {
                 bodies++;

@@ -74,7 +74,10 @@ final class DocumentPeriod {
     }
 
     private boolean isInRange(LocalDate day) {
-        return ranges.subMap(day.minusYears(1), true, day, true).values().stream().anyMatch(last -> !last.isBefore(day));
+        return ranges.subMap(day.minusYears(1), true, day, true)
+                .values()
+                .stream()
+                .anyMatch(last -> !last.isBefore(day));
     }
 
     /** A statement of a whole year may have only the date of its end. */

@@ -76,7 +76,8 @@ public final class Encodings {
 
     /** Whether the mail, or the head of an HTML or XML file, names an encoding that gives this text. */
     private static boolean isNamed(byte[] saved, String text, @Nullable String declared) {
-        return Stream.concat(Stream.ofNullable(declared), NAMED.matcher(text).results().limit(1).map(one -> one.group(1)))
+        return Stream
+                .concat(Stream.ofNullable(declared), NAMED.matcher(text).results().limit(1).map(one -> one.group(1)))
                 .filter(CharsetUtils::isSupported)
                 .anyMatch(name -> text.equals(new String(saved, CharsetUtils.forName(name))));
     }

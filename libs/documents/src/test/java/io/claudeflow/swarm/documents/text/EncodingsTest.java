@@ -50,7 +50,8 @@ class EncodingsTest {
         "US-ASCII,Miller",
         "windows-1250,<?xml encoding=\"windows-1250\"?>Plzeň"})
     void anOrdinaryTextHasNoWarning(String encoding, String value) {
-        assertEquals(table(value), Encodings.decode(table(value).getBytes(Charset.forName(encoding)), null, warnings::add));
+        assertEquals(table(value),
+                Encodings.decode(table(value).getBytes(Charset.forName(encoding)), null, warnings::add));
         assertEquals(List.of(), warnings);
     }
 

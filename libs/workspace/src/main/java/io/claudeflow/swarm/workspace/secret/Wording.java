@@ -15,7 +15,8 @@ final class Wording {
             "(?i)\\b(passw\\w*|passe|passphrase|your|enter|please|required|optional|invalid|must|should|characters|string|str)\\b");
     private static final Pattern TRANSLATION = Pattern.compile(
             "(?s)(.*/)?(" + String.join("|", Locale.getISOLanguages()) + ")([_-][A-Z][A-Za-z]{1,3})?\\.json");
-    private static final Pattern LABEL = Pattern.compile("\\p{Lu}\\p{Ll}++([ -]\\p{L}++){0,24}+[.:?]?|[\\p{L} ]* \\p{L}+");
+    private static final Pattern LABEL = Pattern
+            .compile("\\p{Lu}\\p{Ll}++([ -]\\p{L}++){0,24}+[.:?]?|[\\p{L} ]* \\p{L}+");
     private static final Pattern NAME_OF_SECRET = Pattern
             .compile("([a-z]++-){1,6}(tls|certs?|certificate|credentials|creds)(-secret)?");
 
