@@ -107,15 +107,22 @@ abstract class JobScenarios {
             assertTrue(confined.withObjectProperty("spec").remove("sandbox").asBoolean());
             assertEquals(expected.withObjectProperty("spec").remove("borrow") == null,
                     confined.withObjectProperty("spec").remove("borrow") == null);
+            // This assistant writes no file, so its results have not left the swarm.
+            expected.withObject("/metadata/annotations").put("collected", false);
             assertEquals(expected, confined, "the task from MCP");
         }
     }
 
-    /** The spec, the labels and the annotations of a SwarmTask. The digest of the spec is left out, because the specs are compared themselves. */
+    /**
+     * The spec, the labels and the annotations of a SwarmTask. The digest of the spec is left out, because the specs are compared themselves.
+     * Of the time at which the result was collected, only the fact counts.
+     */
     private ObjectNode task(String name) throws IOException {
         var task = (ObjectNode) new ObjectMapper().readTree(project.value("k get swarmtask -o json " + name));
         task.withObjectProperty("metadata").retain("labels", "annotations");
-        task.withObject("/metadata/annotations").remove("swarm.claudeflow.io/spec-digest");
+        var annotations = task.withObject("/metadata/annotations");
+        annotations.remove("swarm.claudeflow.io/spec-digest");
+        annotations.put("collected", annotations.remove("swarm.claudeflow.io/collected") != null);
         return task.retain("metadata", "spec");
     }
 }
