@@ -19,7 +19,7 @@ public enum SearchedFile {
     private static final String FORMATS = "ya?ml|json[c5]?|toml|ini|cfg|cnf|conf|(xc)?config|properties|xml|plist|tfvars|tfstate";
     private static final Pattern CREDENTIALS_NAME = Pattern.compile("(?i).*\\.(pem|key|p8|tfvars|secrets?|token)"
             + "|[._](htpasswd|netrc|my\\.cnf|s3cfg|boto|dockercfg|flaskenv)|env\\.(local|prod|production|staging|txt)|id_[^.]+"
-            + "|\\.?vault[_-]pass(\\.txt)?|.*(credentials|accessKeys)\\.csv"
+            + "|\\.?vault[_-]pass(\\.txt)?|.*(credentials|accessKeys|passwords)\\.csv"
             + "|(.*[._-])?(secrets?|credentials?|creds|passwords?|token|(api)?key|rsa|ed25519|kubeconfig)(\\.txt)?"
             + "|(.*[._-])?(secrets?|credentials?|creds)([._-].*)?\\.(" + FORMATS + ")");
     private static final Pattern SETTINGS_NAME = Pattern

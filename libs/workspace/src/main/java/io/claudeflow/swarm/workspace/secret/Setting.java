@@ -93,7 +93,9 @@ public record Setting(String value, String text) {
                     + "|(en|dis)abled|basic|bearer|x+|your[_ -].*)|\\*+|\\$\\$?[{(].*|\\$\\$?[A-Z_][A-Z_\\d]*|\\$[A-Z_]+/.*|(\\$[a-zA-Z_]+|\\$\\d){2,9}|[#%{]\\{.*|[{\\[]([\\w.]*|.*[]}\\s\"',:].*)|%.*[%)]s?|<.*>|@.*@|![a-zA-Z]+ .*|[*&][a-z_-]+"
                     + "|([A-Z]+_)+(KEY|TOKEN|SECRET|PASSWORD)|\\$([a-z]+_)*(key|token|secret|password)|[\\w./-]+\\.(json|pem|key|p12|md|html)"
                     + "|" + VERSION + "([,| ][\\^~<>=!|, \\d.*x]*)?|dev-(main|master)"
-                    + "|[a-z_/-]+\\.[a-z]{2,4}|(~|\\.{1,2})?/[a-z\\d_./-]*|https?://[a-z\\d.:-]+(/[a-z/._-]*)?|[\\w.]+[(\\[].*[)\\]]");
+                    + "|[a-z_/-]+\\.[a-z]{2,4}|(~|\\.{1,2})?/[a-z\\d_./-]*|https?://[a-z\\d.:-]+(/[a-z/._-]*)?");
+    /** A call or an index. A file such as {@code .env} has no expressions, so there it is a password with brackets. */
+    private static final Pattern EXPRESSION = Pattern.compile("(?s)[\\w.]+[(\\[].*[)\\]]");
 
     /** Returns the secrets in the text of a file. */
     static List<Setting> in(String path, SearchedFile kind, String text) {
@@ -117,11 +119,13 @@ public record Setting(String value, String text) {
         var unnamed = new ArrayList<>(UNNAMED);
         if (kind == SearchedFile.CREDENTIALS) {
             unnamed.add(path.endsWith("pgpass") ? PGPASS : path.endsWith("htpasswd") ? HTPASSWD : ONLY_WORD);
+            PasswordLists.in(path, text).forEach(found::add);
         }
         unnamed.stream()
                 .flatMap(pattern -> pattern.matcher(text).results())
                 .forEach(match -> found.add(new Setting(match.group(1).replace("\\n", "\n"), match.group())));
-        found.removeIf(setting -> Secrets.isCommon(setting.value) || HARMLESS.matcher(setting.value).matches());
+        found.removeIf(setting -> Secrets.isCommon(setting.value) || HARMLESS.matcher(setting.value).matches()
+                || EXPRESSION.matcher(setting.value).matches() && !SearchedFile.isPersonal(path));
         return found;
     }
 

@@ -76,6 +76,9 @@ class FileSecretsTest {
             app.properties        | db.password=\\¶    §¶db.host=db
             k8s/db.yaml           | data:¶  mode: readable¶---¶kind: Secret¶stringData:¶  # Ours¶  first: §¶type: Opaque
             sa.json               | {"password": "§"}
+            credentials.csv       | User name,Password,Console sign-in URL¶ada,§,https://example.org/console
+            Chrome Passwords.csv  | name;url;username;password;note¶;"a;b";ada;"§";¶shop;;bob;;none
+            passwords.txt         | These are the passwords of the shop.¶admin §¶ada:§¶§
             """)
     void onlyTheSecretIsMasked(String path, String content) throws IOException {
         var text = content.replace('¶', '\n');
@@ -110,6 +113,7 @@ class FileSecretsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            .env           | DB_PASSWORD=§                             | dummy(17)
             config.yaml    | password: "§"¶host: db                    | correct horse battery
             app.properties | spring.datasource.password=§              | Correct Horse Battery
             compose.yaml   | DATABASE_URL: postgres://shop:§@db/shop   | k7/dummy+17
