@@ -11,7 +11,8 @@ final class PasswordLists {
     private static final Pattern CELL = Pattern.compile("[,;\\t](?:\"((?:[^\"]++|\"\")*+)\"|([^,;\\t]*+))");
     private static final Pattern LIST_NAME = Pattern.compile("(?is).*(passwords|credentials|creds)\\.txt");
     /** A word of letters alone is rather a part of a sentence. */
-    private static final Pattern LAST_WORD = Pattern.compile("(?:^|[\\s:=])(?=\\p{L}*+[^\\s:=.\\p{L}])([^\\s:=]{6,200}+)\\s*+$");
+    private static final Pattern LAST_WORD = Pattern
+            .compile("(?:^|[\\s:=])(?=\\p{L}*+[^\\s:=.\\p{L}])([^\\s:=]{6,200}+)\\s*+$");
     /** A longer list is a dictionary of weak passwords, whose words also occur in code. */
     private static final int MAX_LIST_LINES = 100;
 
@@ -25,7 +26,8 @@ final class PasswordLists {
         }
         return LIST_NAME.matcher(path).matches() && lines.size() <= MAX_LIST_LINES
                 ? lines.stream()
-                        .flatMap(line -> LAST_WORD.matcher(line).results().map(word -> new Setting(word.group(1), line)))
+                        .flatMap(
+                                line -> LAST_WORD.matcher(line).results().map(word -> new Setting(word.group(1), line)))
                 : Stream.empty();
     }
 
