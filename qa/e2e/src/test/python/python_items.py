@@ -37,7 +37,7 @@ assert each(["a"], prompt='SAY Here they are: [{"payer": "a", "amount": 1}]', an
 Path("rules.md").write_text("Be brief.")
 assert "Be brief." in each(["two\nlines"], prompt='CALL read_file {"path": "rules.md"}\nSAY LAST', inputs=["rules.md"])[0]
 Path("1\u202f.txt").write_text("Invoice of 1 € for Zoë.")
-Path("2.txt").write_text("Invoice of 2 € for Zoë.", "cp1252")
+Path("2.txt").write_text("Invoice of 2 € for Plzeň.", "cp1250")  # These bytes fit several encodings, which gives a warning.
 Path("3.txt").write_bytes(b"PK\3\4\0")
 for inputs in (), ".":
     error = failure(sorted(Path().glob("*.txt")), prompt="Who?", answer=Invoice, inputs=inputs)
