@@ -28,11 +28,13 @@ import org.jspecify.annotations.Nullable;
  * latest tasks, so a job's runs are archived before it drops them. Each job does this in its own reconciliation. Blocks.
  */
 final class JobResults {
-    /** Ended tasks must not fill the ledger while the memory is away, so it then drops a job without its archive. */
+    /** Ended tasks must not fill the ledger while the memory is away, so it then drops a job without its archive, unless the job has an uncollected table. */
     private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
     /** A full memory refuses the commands, and so does a service of an earlier release. */
     private static final Duration REFUSAL_INTERVAL = Duration.ofMinutes(5);
+    /** New work may be waiting for the room of an uncollected table, so the swarm has to notice soon that the table can go. */
+    private static final Duration HELD_INTERVAL = Duration.ofSeconds(30);
     private static final int KEYS_PER_COMMAND = 100;
 
     private final SwarmTaskParts parts;
@@ -46,6 +48,8 @@ final class JobResults {
         private final long seq;
         private volatile boolean lasting;
         private volatile boolean archived;
+        /** Whether an Event has said that the job stays in the ledger for its table. */
+        private volatile boolean held;
         /** When the ledger needed its room; null: it stays there. */
         private volatile @Nullable Instant dropped;
 
@@ -108,6 +112,10 @@ final class JobResults {
             if (!refused && parts.clock().instant().isBefore(dropped.plus(ARCHIVE_TIMEOUT))) {
                 return Optional.of(RETRY_INTERVAL);
             }
+            if (ResultCollection.hasUncollectedTable(task)) {
+                hold(task, job, e);
+                return Optional.of(HELD_INTERVAL);
+            }
             parts.eventRecorder()
                     .warning(task, "ItemsNotArchived",
                             "swarm task items can no longer list this job, because the ledger"
@@ -118,6 +126,19 @@ final class JobResults {
             parts.acknowledgements().add(task.ledgerUid(), job.seq);
         }
         return Optional.empty();
+    }
+
+    /** The ledger has the only copy of the table. If such tables fill the ledger, its limits stop new work. */
+    private void hold(SwarmTask task, Job job, SwarmException cause) {
+        if (!job.held) {
+            job.held = true;
+            parts.eventRecorder()
+                    .warning(task, "TableHeld",
+                            "its table has not been collected and could not be archived, so it stays in the ledger,"
+                                    + " and new work may have to wait for that room. Make room in the memory, write the"
+                                    + " table to a file with swarm task items, or delete the job. The cause: "
+                                    + cause.getMessage());
+        }
     }
 
     /** Only a patch can be continued, so the many conversations of a table go after their week. */

@@ -18,6 +18,13 @@ final class ResultCollection {
         return hasResult(task) ? collected(task).filter(time -> !time.isBefore(ended)) : Optional.of(ended);
     }
 
+    /** The items of a table are in the ledger, whereas a patch is in the memory. */
+    static boolean hasUncollectedTable(SwarmTask task) {
+        var finished = task.getStatus().finishedAt();
+        return UploadUse.job(task).filter(JobLabel.EXTRACT::equals).isPresent()
+                && (finished == null || safeSince(task, Instant.parse(finished)).isEmpty());
+    }
+
     private static boolean hasResult(SwarmTask task) {
         var status = task.getStatus();
         var pullRequest = status.pullRequest();

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import io.claudeflow.swarm.operator.TestTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,58 @@ class EndedJobsTest extends ReconcilerFixture {
 
         assertEquals(List.of(new MemoryCommand.KeepWithTask(task.ledgerUid(), List.of("results/long"), false)),
                 commands);
+    }
+
+    /** So many jobs end after this one that the ledger needs its room. The memory has been away for six minutes by then. */
+    private JobResults crowdedOut() {
+        memory = _ -> {
+            throw new SwarmException(ErrorCode.UNAVAILABLE, "no gateway");
+        };
+        ends();
+        TestTasks.setStatus(swarm, task,
+                "phase: Failed, finishedAt: '%s', subtasks: [{name: each}]".formatted(swarm.clock.instant()));
+        var results = new JobResults(parts);
+        results.ended(swarm.now(task), parts.states().get(task.ledgerUid()).orElseThrow());
+        var other = swarm.apply(SwarmTask.class, "other", "{task: echo}");
+        for (int later = 0; later < KeptTasks.MAX_TASKS; later++) {
+            results.ended(other, TaskStateBuilder.task("later-" + later, TaskPhase.FAILED).seq(1_000 + later).build());
+        }
+        swarm.nanos.addAndGet(Duration.ofMinutes(6).toNanos());
+        return results;
+    }
+
+    private void awaitItsDrop() {
+        await().until(() -> swarm.ledger.received(HivemindCommand.AckTasks.class)
+                .stream()
+                .flatMap(command -> command.acks().stream())
+                .anyMatch(ack -> ack.taskUid().equals(task.ledgerUid())));
+    }
+
+    @Test
+    void anUncollectedTableStaysInTheLedgerUntilItsArchiveIsStored() {
+        var results = crowdedOut();
+        assertEquals(Optional.of(Duration.ofSeconds(30)), results.preserve(swarm.now(task)));
+
+        memory = command -> {
+            commands.add(command);
+            return new MemoryReply.Swept(0);
+        };
+
+        assertEquals(Optional.empty(), results.preserve(swarm.now(task)));
+        assertEquals(2, commands.stream().filter(MemoryCommand.StoreRuns.class::isInstance).count());
+        awaitItsDrop();
+    }
+
+    @Test
+    void aTableWithoutAnArchiveLeavesTheLedgerOnceItIsCollected() {
+        var results = crowdedOut();
+        assertTrue(results.preserve(swarm.now(task)).isPresent());
+
+        TestTasks.patch(swarm, task,
+                "metadata: {annotations: {%s: '%s'}}".formatted(JobLabel.COLLECTED, swarm.clock.instant()));
+
+        assertEquals(Optional.empty(), results.preserve(swarm.now(task)));
+        awaitItsDrop();
     }
 
     @ParameterizedTest

@@ -34,23 +34,22 @@ abstract class ReconcilerFixture {
     Function<MemoryCommand, MemoryReply> memory = _ -> new MemoryReply.Kept(0, 0, 1, 0);
     final FakeServer server = new FakeServer();
     private final ForgeAccess forges = new ForgeAccess(server, swarm.client);
-    final SwarmTaskReconciler reconciler = new SwarmTaskReconciler(
-            new SwarmTaskParts(swarm.id, Golden.IMAGES,
-                    new TaskJobs(new TaskJobsParts(swarm.id, Golden.IMAGES, swarm.ledger,
-                            command -> memory.apply(command), swarm.ledger.declarations,
-                            swarm.ledger.gate, swarm.ledger.podEnds, swarm.eventRecorder)),
-                    swarm.clusters, swarm.agents, swarm.cache(SwarmTask.class), new ReconcileTriggers<>("test"),
-                    swarm.ledger, command -> memory.apply(command), swarm.ledger.states, List::of, acknowledgements,
-                    swarm.ledger.gate, () -> false, swarm.ledger.drain,
-                    swarm.pacing, swarm.eventRecorder, Tracer.none(), swarm.clock,
-                    new Deliveries(new Deliveries.Parts(forges,
-                            new FollowUpFeedback(swarm.cache(SwarmTask.class), swarm.client),
-                            command -> memory.apply(command), swarm.ledger,
-                            scratch, new CallingThread(), _ -> {})),
-                    new IssueRuns(new IssueRuns.Parts(forges, swarm.cache(SwarmTask.class), swarm.eventRecorder,
-                            swarm.id.cluster(), new CallingThread(), _ -> {})),
-                    false),
-            swarm.nanos::get);
+    final SwarmTaskParts parts = new SwarmTaskParts(swarm.id, Golden.IMAGES,
+            new TaskJobs(new TaskJobsParts(swarm.id, Golden.IMAGES, swarm.ledger,
+                    command -> memory.apply(command), swarm.ledger.declarations,
+                    swarm.ledger.gate, swarm.ledger.podEnds, swarm.eventRecorder)),
+            swarm.clusters, swarm.agents, swarm.cache(SwarmTask.class), new ReconcileTriggers<>("test"),
+            swarm.ledger, command -> memory.apply(command), swarm.ledger.states, List::of, acknowledgements,
+            swarm.ledger.gate, () -> false, swarm.ledger.drain,
+            swarm.pacing, swarm.eventRecorder, Tracer.none(), swarm.clock,
+            new Deliveries(new Deliveries.Parts(forges,
+                    new FollowUpFeedback(swarm.cache(SwarmTask.class), swarm.client),
+                    command -> memory.apply(command), swarm.ledger,
+                    scratch, new CallingThread(), _ -> {})),
+            new IssueRuns(new IssueRuns.Parts(forges, swarm.cache(SwarmTask.class), swarm.eventRecorder,
+                    swarm.id.cluster(), new CallingThread(), _ -> {})),
+            false);
+    final SwarmTaskReconciler reconciler = new SwarmTaskReconciler(parts, swarm.nanos::get);
 
     @AfterEach
     void close() {
