@@ -9,6 +9,7 @@ import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Questions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.workspace.check.DroppedCode;
@@ -34,22 +35,40 @@ public record Distrust(List<String> reasons) {
         return new Distrust(List.copyOf(reasons));
     }
 
-    /** Also reads the patch of a prompt without candidates, because its status does not tell whether it drops code. */
+    /**
+     * Also reads the patch of a prompt without candidates, because its status does not tell whether it drops code. Throws if that patch
+     * cannot be read, because nobody may take it for a trusted one.
+     */
     public static Distrust ofEnded(KubeApi api, KubeObject ended, NamedTask.Lookup lookup) throws InterruptedException {
+        return ofEnded(ended, () -> {
+            var task = new NamedTask(ended.name(), ended, lookup.get().swarm());
+            try (var memory = ServiceOptions.memory(api, task.swarm());
+                    var changes = new TaskChanges(memory)) {
+                return withoutVerdict(ended, changes.read(task, null));
+            }
+        });
+    }
+
+    /** Reads a patch, and looks for dropped code. */
+    interface Examination {
+        Distrust run() throws IOException, InterruptedException;
+    }
+
+    static Distrust ofEnded(KubeObject ended, Examination examination) throws InterruptedException {
         var recorded = of(ended);
         boolean hasPatch = ended.json().at("/status/data").findValuesAsText("kind").contains("changes");
         if (recorded.exists() || !hasPatch || !isPrompt(ended) || !ended.text("status.decision.winner").isEmpty()) {
             return recorded;
         }
         try {
-            var task = new NamedTask(ended.name(), ended, lookup.get().swarm());
-            try (var memory = ServiceOptions.memory(api, task.swarm());
-                    var changes = new TaskChanges(memory)) {
-                return withoutVerdict(ended, changes.read(task, null));
-            }
+            return examination.run();
         } catch (IOException | SwarmException e) {
-            // The task has completed all the same. Whoever reads its patch later gets this error, or the distrust.
-            return NONE;
+            if (SwarmException.hasCode(e, ErrorCode.INVALID)) {
+                // The steps contradict each other, so the task has no single patch. The patch of a step is examined when somebody chooses it.
+                return NONE;
+            }
+            throw new SwarmException(e instanceof SwarmException known ? known.code() : ErrorCode.UNAVAILABLE,
+                    ended.name() + " has completed, but its patch could not be examined: " + e.getMessage());
         }
     }
 
