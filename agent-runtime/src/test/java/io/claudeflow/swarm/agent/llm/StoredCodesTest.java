@@ -55,6 +55,14 @@ class StoredCodesTest {
     }
 
     @Test
+    void theRequestToRestoreDroppedCodeIsReadAndWrittenWithItsCause() throws IOException {
+        var stored = new Conversation(ConversationStore.NONE, golden("dropped"));
+
+        assertEquals(List.of(Entry.Notice.of(Entry.Notice.Cause.CODE_DROPPED, "any words")), stored.entries());
+        assertEquals(JsonValues.parse(golden("dropped")), JsonValues.parse(stored.json()));
+    }
+
+    @Test
     void aRefusedKeyIsKnownByTheProvidersAnswer() {
         assertTrue(Replies.refusesKey(new Model.Answer(401, "{}", 0)));
         assertFalse(Replies.refusesKey(new Model.Answer(429, "{}", 0)));
