@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -28,27 +27,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the suspension of a task does to its calls of models. */
-class SuspendedCallsTest extends TestLeader {
+class SuspendedCallsTest extends PromptFixture {
     private static final StepKey STEP = new StepKey("t", "", 1);
-    private static final TaskSpec PROMPT = TaskSpec.builder().executor("llm").script("Why?").build();
-
-    @BeforeEach
-    void connectAnAgent() {
-        group = new UnchangingGroup(
-                new RaftGroup.Members(List.of(new RaftGroup.Peer("0", 0, "host:1")), "0", Set.of("0")));
-        register("process");
-        commit();
-    }
-
-    private Future<HivemindReply> ask(HivemindCommand command) {
-        var reply = leader.role().handle(command);
-        commit();
-        return reply;
-    }
 
     private void run(String uid, TaskSpec spec) {
         ask(new HivemindCommand.SubmitTask(uid, TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")).await();

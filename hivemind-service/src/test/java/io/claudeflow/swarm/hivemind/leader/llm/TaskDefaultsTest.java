@@ -3,11 +3,8 @@ package io.claudeflow.swarm.hivemind.leader.llm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
-import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -24,28 +21,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class TaskDefaultsTest extends TestLeader {
-    private static final TaskSpec PROMPT = TaskSpec.builder().executor("llm").script("Why?").build();
+class TaskDefaultsTest extends PromptFixture {
     private long ids;
-
-    @BeforeEach
-    void connectAnAgent() {
-        group = new UnchangingGroup(
-                new RaftGroup.Members(List.of(new RaftGroup.Peer("0", 0, "host:1")), "0", Set.of("0")));
-        register("process");
-        commit();
-    }
-
-    private Future<HivemindReply> ask(HivemindCommand command) {
-        var reply = leader.role().handle(command);
-        commit();
-        return reply;
-    }
 
     private void submit(String uid, TaskSpec spec) {
         ask(new HivemindCommand.SubmitTask(uid, TaskOrigin.KUBERNETES, "ns", uid, "", 1, spec, "")).await();
