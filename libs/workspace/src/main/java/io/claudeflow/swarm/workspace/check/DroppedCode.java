@@ -69,7 +69,7 @@ public final class DroppedCode {
                 var diff = LineDiff.of(old, now);
                 add(new ChangedFile(path, version == null, new SourceLines(path), stripped(diff.before()),
                         hunks(diff)));
-                discountRecursion(new SourceLines(path), diff);
+                discountOwnMentions(new SourceLines(path), diff);
             }
         }
     }
@@ -99,21 +99,25 @@ public final class DroppedCode {
         files.add(file);
         file.added().stream().filter(file.syntax()::isCode).forEach(line -> {
             addedLines.add(line);
-            SourceLines.names(line).forEach(addedWords::add);
+            file.syntax().names(line).forEach(addedWords::add);
         });
         file.removed()
                 .stream()
                 .filter(file.syntax()::isCode)
-                .flatMap(SourceLines::names)
+                .flatMap(file.syntax()::names)
                 // Several routes may have one path, and none of them uses the others.
                 .forEach(word -> removedWords.merge(word, 1, word.startsWith("/") ? Math::max : Integer::sum));
     }
 
-    /** A function that calls itself gives no reason to remove it. Its body is what is indented more than its first line. */
-    private void discountRecursion(SourceLines syntax, LineDiff diff) {
+    /** A function that calls itself or is in a list of exports gives no reason to remove it. Its body is what is indented more than its first line. */
+    private void discountOwnMentions(SourceLines syntax, LineDiff diff) {
         var lines = diff.before();
+        var exports = SourceLines.exportLists(stripped(lines));
         for (var edit : diff.edits()) {
             for (int at = edit.oldPosition(); at < edit.oldPosition() + edit.removed().size(); at++) {
+                if (exports.get(at)) {
+                    SourceLines.words(lines.get(at)).forEach(name -> removedWords.merge(name, -1, Integer::sum));
+                }
                 int indent = indent(lines.get(at));
                 for (var name : syntax.definitions(List.of(lines.get(at).strip()))) {
                     lines.subList(at + 1, lines.size())
@@ -193,7 +197,7 @@ public final class DroppedCode {
                 vanished.put(file.path(), file.syntax()
                         .definitions(file.removed())
                         .stream()
-                        .filter(name -> SourceLines.words(name).noneMatch(named::contains) && !addedWords.contains(name)
+                        .filter(name -> !isNamed(name, concern, named) && !addedWords.contains(name)
                                 && removedWords.getOrDefault(name, 0) == 1)
                         .toList());
             }
@@ -205,6 +209,13 @@ public final class DroppedCode {
                         .max(Map.Entry.<String, List<String>>comparingByValue(Comparator.comparingInt(List::size))
                                 .thenComparing(Map.Entry.comparingByKey()))
                         .map(file -> "removes " + listed(file.getValue()) + " from " + file.getKey());
+    }
+
+    /** One word of its path names a route, but a name with hyphens counts only as a whole. */
+    private static boolean isNamed(String name, String concern, Set<String> words) {
+        return name.startsWith("/")
+                ? SourceLines.words(name).anyMatch(words::contains)
+                : concern.contains(name) && SourceLines.words(name).allMatch(words::contains);
     }
 
     /** Most of a file is gone. This also finds the loss in settings, documents, and languages whose definitions have an unknown form. */

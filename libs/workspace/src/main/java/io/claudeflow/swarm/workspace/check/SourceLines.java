@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.workspace.check;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -36,7 +37,17 @@ final class SourceLines {
             .compile("(?:return|raise|yield|if|for|while|with|await)\\b|[\\w.]++(?: = |\\()");
     private static final String QUOTED_PATH = "[\"'`](/[^\"'`\\s]*+)[\"'`]";
     private static final Pattern PATH = Pattern.compile(QUOTED_PATH);
-    /** A definition is the handler of a route, begins with a keyword, assigns a function to a name, or has the form of C and Java. */
+    private static final Pattern LISP_FILE = Pattern.compile("\\.(clj[sc]?|el|lisp|scm|rkt)$");
+    private static final Pattern SYMBOL = Pattern.compile("[\\p{L}\\p{N}_$*+!?<>=-]++");
+    private static final Pattern LISP_DEFINITION = Pattern.compile(
+            "\\((?:defn-?|defun|defmacro|defmulti|defprotocol|defrecord|deftype|define(?= \\()) (?:\\^\\S++ )*+\\(?(" + SYMBOL + ")");
+    /** The beginning of a list of the names that a module exports. */
+    private static final Pattern EXPORTS = Pattern.compile("(?:module\\.)?exports(?:\\.[\\w$]++)? = |export (?:type )?(?=\\{)"
+            + "|export default |__all__ \\+?= |-export(?=\\()|our @EXPORT\\w*+ = qw");
+    private static final Pattern ONLY_NAMES = Pattern
+            .compile("[(\\[{]*+(?!.*\\b(?:function|class)\\b)[\\w$\"',:./ -]*+(?:[)\\]}]++(?: from \\S++)?)?[;.]?");
+    private static final Pattern OPEN_LIST = Pattern.compile("[(\\[{][^)\\]}]*+");
+    /** A definition is the handler of a route, begins with a keyword, assigns a function to a name, is a member of C# with an arrow, or has the form of C and Java. */
     private static final List<Pattern> DEFINITIONS = Stream.of(
             "(?i:(?:app|\\w*router|routes|server|fastify|mux|r)\\.)?(?i:get|post|put|patch|delete|all|(?:http\\.)?HandleFunc)[( ]"
                     + QUOTED_PATH + "(?:,.*(?:=>|\\bfunc(?:tion)?\\b)| do\\b)",
@@ -45,6 +56,8 @@ final class SourceLines {
                     + NAME + "(?: *[(<\\[{:;=?!]| (?:extends|implements|do)\\b|$)",
             "(?:(?:export|const|let|var) )*(?:(?:module\\.)?exports\\.)?" + NAME
                     + "(?:: [\\w.<>]+)? *(?:=|<-) *(?:async )?(?:function\\b|\\([^)]*\\)[^=]*=>)",
+            "(?:(?:public|private|protected|internal|static|override) )++(?:[\\w<>\\[\\],.?]++ )+" + NAME
+                    + "(?:<[\\w, ]*+>)?(?:\\(.*?\\))? *=>",
             "(?:[\\w<>\\[\\],.*&:?]+ +)*[*&]*(?:\\w+::)?" + NAME + " *\\([^;(){}\"']*\\)[\\w ,:<>\\[\\].|]*\\{")
             .map(Pattern::compile)
             .toList();
@@ -54,9 +67,11 @@ final class SourceLines {
             .compile("(?:if|else|for|while|switch|match|return|new|go|defer)\\b");
 
     private final boolean prose;
+    private final boolean lisp;
 
     SourceLines(String path) {
         prose = PROSE_FILE.matcher(path).find();
+        lisp = LISP_FILE.matcher(path).find();
     }
 
     /** Whether the line has only a comment, an ellipsis or a stub. */
@@ -78,8 +93,9 @@ final class SourceLines {
     }
 
     /** The words of a line of code, and the paths by which it may name a route. */
-    static Stream<String> names(String line) {
-        return Stream.concat(words(line), PATH.matcher(line).results().map(path -> path.group(1)));
+    Stream<String> names(String line) {
+        return Stream.concat((lisp ? SYMBOL : WORD).matcher(line).results().map(word -> word.group()),
+                PATH.matcher(line).results().map(path -> path.group(1)));
     }
 
     /**
@@ -109,9 +125,11 @@ final class SourceLines {
     List<String> definitions(List<String> lines) {
         var names = new ArrayList<String>();
         for (int at = 0; !prose && at < lines.size(); at++) {
-            var line = lines.get(at) + (at + 1 < lines.size() && lines.get(at + 1).equals("{") ? " {" : "");
+            var line = lines.get(at) + (at + 1 < lines.size() && (lines.get(at + 1).equals("{") || lines.get(at + 1).startsWith("=> "))
+                    ? " " + lines.get(at + 1)
+                    : "");
             if (line.length() <= MAX_LINE_CHARS && !STATEMENT.matcher(line).lookingAt()) {
-                DEFINITIONS.stream()
+                (lisp ? Stream.of(LISP_DEFINITION) : DEFINITIONS.stream())
                         .map(form -> form.matcher(line))
                         .filter(found -> found.lookingAt() && !STATEMENTS.contains(found.group(1)))
                         .findFirst()
@@ -119,5 +137,25 @@ final class SourceLines {
             }
         }
         return names;
+    }
+
+    /** Returns the positions of the lines that only list names for export. */
+    static BitSet exportLists(List<String> lines) {
+        var positions = new BitSet();
+        boolean isOpen = false;
+        for (int at = 0; at < lines.size(); at++) {
+            var line = lines.get(at);
+            var start = EXPORTS.matcher(line);
+            if (start.lookingAt()) {
+                line = line.substring(start.end());
+                isOpen = OPEN_LIST.matcher(line).matches();
+            } else if (isOpen) {
+                isOpen = line.chars().noneMatch(character -> ")]}".indexOf(character) >= 0);
+            } else {
+                continue;
+            }
+            positions.set(at, ONLY_NAMES.matcher(line).matches());
+        }
+        return positions;
     }
 }

@@ -63,6 +63,9 @@ class DroppedCodeTest {
             a.kt ¦ suspend fun String.f@() = @¶
             a.lua ¦ function M.f@(x)¶return @¶end¶
             a.py ¦ def f@(x):¶    return f@(x - 1)¶¶
+            A.cs ¦ public int f@(int x) => x + @;¶
+            A.cs ¦ public static List<int> f@ => [@];¶
+            A.cs ¦ private async Task<int> f@(int x)¶    => await Get(@);¶
             a.sh ¦ f@() {¶echo @¶}¶
             """)
     void definitionsThatVanishWithoutACommentAreFound(String path, String code) throws IOException {
@@ -133,5 +136,25 @@ class DroppedCodeTest {
             """)
     void refactoringsAndSmallFixesDropNothing(String before, String after) throws IOException {
         assertEquals(Optional.empty(), dropped(Patches.of("a.py", before, after)));
+    }
+
+    @Test
+    void aNameWithHyphensCountsAsAWhole() throws IOException {
+        var patch = Patches.of("a.clj", "(ns a)¶(defn check-sum [x]¶  x)¶(defn- check-sum? [x]¶  x)¶", "(ns a)¶");
+
+        assertEquals(Optional.of("removes `check-sum`, `check-sum?` from a.clj"), dropped(patch));
+        assertEquals(Optional.empty(), DroppedCode.in(patch, "Remove check-sum? and its sibling."));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '¦', textBlock = """
+            a.js ¦ function lost() {¶}¶ ¦ module.exports = { kept, lost };¶     ¦ module.exports = { kept };¶
+            a.js ¦ function lost() {¶}¶ ¦ exports.lost = lost;¶                 ¦ ¶
+            a.ts ¦ function lost() {¶}¶ ¦ export {¶  kept,¶  lost,¶};¶          ¦ export {¶  kept,¶};¶
+            a.py ¦ def lost():¶  a()¶   ¦ __all__ = [¶  "kept",¶  "lost",¶]¶    ¦ __all__ = ["kept"]¶
+            """)
+    void aListOfExportsIsNoReasonToRemoveAFunction(String path, String code, String before, String after)
+            throws IOException {
+        assertEquals(Optional.of("removes `lost` from " + path), dropped(Patches.of(path, code + before, after)));
     }
 }
