@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,19 @@ import org.jspecify.annotations.Nullable;
 public final class StepSecrets {
     private static final int MAX_CACHED = 16;
     /** The steps of a task have the same inputs and the same history, which are therefore searched once. */
-    private static final LinkedHashMap<List<Object>, SecretMask> CACHE = new LinkedHashMap<>(16, 0.75f, true);
+    private static final LinkedHashMap<List<Object>, Found> CACHE = new LinkedHashMap<>(16, 0.75f, true);
 
     private final String taskUid;
     private final boolean masksOutput;
     private final RunOutput output;
     private Map<String, FileVersion> inputs = Map.of();
+
+    /** See {@link FileSecrets#gap} and {@link FileSecrets#missesCredentials}. */
+    private record Found(SecretMask mask, Optional<String> gap, boolean missesCredentials) {
+        Found(FileSecrets secrets, Map<String, FileVersion> sources) throws IOException {
+            this(secrets.mask(sources), secrets.gap(), secrets.missesCredentials());
+        }
+    }
 
     private interface Search {
         FileSecrets run() throws IOException;
@@ -47,9 +55,9 @@ public final class StepSecrets {
             addCached(shared.size(), () -> new FileSecrets().search(shared));
         }
         if (ownPath != null && own != null) {
-            var mask = new FileSecrets().search(Map.of(ownPath, own)).mask(Map.of());
-            output.addFileSecrets(mask, masksOutput);
-            if (masksOutput && !mask.isEmpty()) {
+            var found = new Found(new FileSecrets().search(Map.of(ownPath, own)), Map.of());
+            add(found);
+            if (masksOutput && !found.mask().isEmpty()) {
                 output.warn(ownPath + " has credentials, and the model got " + SecretMask.STARS + " in their place");
             }
         }
@@ -57,7 +65,7 @@ public final class StepSecrets {
 
     /** The user may change these files while the task runs, so each step searches them. */
     public void searchBorrowed(Borrowed list) throws IOException {
-        output.addFileSecrets(new FileSecrets().search(BorrowedSecrets.files(list)).mask(inputs), masksOutput);
+        add(new Found(new FileSecrets().search(BorrowedSecrets.files(list)), inputs));
     }
 
     /** See {@link HistorySecrets#search}. */
@@ -71,19 +79,27 @@ public final class StepSecrets {
 
     private void addCached(Object searched, Search search) throws IOException {
         var key = List.of(taskUid, searched);
-        SecretMask mask;
+        Found found;
         synchronized (CACHE) {
-            mask = CACHE.get(key);
+            found = CACHE.get(key);
         }
-        if (mask == null) {
-            mask = search.run().mask(inputs);
+        if (found == null) {
+            found = new Found(search.run(), inputs);
             synchronized (CACHE) {
-                CACHE.put(key, mask);
+                CACHE.put(key, found);
                 if (CACHE.size() > MAX_CACHED) {
                     CACHE.pollFirstEntry();
                 }
             }
         }
-        output.addFileSecrets(mask, masksOutput);
+        add(found);
+    }
+
+    private void add(Found found) throws IOException {
+        if (masksOutput && found.missesCredentials()) {
+            throw new IOException("no model gets these files, because " + found.gap().orElseThrow());
+        }
+        output.addFileSecrets(found.mask(), masksOutput);
+        found.gap().ifPresent(output::warn);
     }
 }

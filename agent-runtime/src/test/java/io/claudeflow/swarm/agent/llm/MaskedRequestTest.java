@@ -7,7 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MaskedRequestTest {
-    private static final SecretMask MASK = SecretMask.ofValues(List.of("dummy&value", "assistant"));
+    private static final SecretMask MASK = SecretMask.ofValues(
+            List.of(new SecretMask.Value("", "dummy&value"), new SecretMask.Value("", "assistant")));
 
     @Test
     void aSecretIsMaskedHoweverTheClientHasEscapedIt() {

@@ -13,7 +13,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class MaskedEditsTest {
-    private static final SecretMask MASK = SecretMask.ofValues(List.of("dummy-one", "dummy-two"));
+    private static final SecretMask MASK = SecretMask.ofValues(
+            List.of(new SecretMask.Value("", "dummy-one"), new SecretMask.Value("", "dummy-two")));
 
     private static FileVersion file(String text) {
         return FileVersion.of(text.getBytes(StandardCharsets.UTF_8));

@@ -7,17 +7,19 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces secrets in a text by {@value #STARS}. It also masks the forms in which programs often print them: quoted by a shell, escaped for JSON or a
@@ -35,12 +37,8 @@ public final class SecretMask {
     private static final int WINDOW_LENGTH = 8;
     /** This many windows cover the Base64 text of a secret of 384 bytes. Each window makes the search slower. */
     private static final int MAX_WINDOWS = 64;
-    /** The group is the random part of a token. What comes before it, such as {@code sk-live-}, is no secret. */
-    private static final Pattern TOKEN = Pattern
-            .compile("[\\w+/-]{0,64}?(?=[A-Za-z]*+\\d++[A-Za-z]++\\d)([A-Za-z\\d]{12})[\\w+/-]*+=*");
-    /** A token that is cut off is masked if this much of its random part is left. */
-    private static final int MIN_CUT_LENGTH = 8;
-    private static final int MAX_CUT_LENGTH = 128;
+    /** The Base64 forms need ten times the memory of the others, so only this many secrets of files get them. */
+    private static final int MAX_ENCODED_SECRETS = 5_000;
 
     private static final int MAX_PREFIX_LENGTH = 4;
     /** The name of a secret that is the value of no variable. */
@@ -49,42 +47,53 @@ public final class SecretMask {
     private static final int MIN_UNNAMED_LENGTH = 6;
 
     /** Maps each form of a secret to the name of its variable. A form is UTF-8 text that has one character for each byte. */
-    private final Map<String, String> variables = new HashMap<>();
-    /** The forms by their first bytes, the longest one first. With it, the time of a search hardly depends on the number of secrets. */
-    private final Map<Integer, List<String>> byPrefix;
+    private final TreeMap<String, String> variables = new TreeMap<>();
+    private final CutSecrets cuts = new CutSecrets();
+    /** The number of bytes that a search has to look at, by the first bytes of a form. With it, most places of a text need no search. */
+    private final Map<Integer, Integer> reachByPrefix = new HashMap<>();
     private final int prefixLength;
-    private final int maxFormLength;
+    private final int maxReach;
+
+    /** @param before what stands before the secret in the line of its file, such as {@code API_KEY=}; empty: nothing is known */
+    public record Value(String before, String secret) {}
 
     /** @param secrets values by the names of their variables */
     public SecretMask(Map<String, String> secrets) {
-        this(secrets.entrySet().stream().flatMap(secret -> named(secret.getValue(), secret.getKey())));
+        this(mask -> secrets.forEach((name, secret) -> mask.add(secret, name, true)));
     }
 
-    private SecretMask(Stream<Map.Entry<String, String>> forms) {
-        forms.forEach(form -> variables.merge(form.getKey(), form.getValue(),
-                (first, second) -> second.equals(UNNAMED) ? first : second));
-        var all = variables.keySet().stream().sorted(Comparator.comparingInt(String::length).reversed()).toList();
-        maxFormLength = all.isEmpty() ? 0 : all.getFirst().length();
-        prefixLength = all.isEmpty() ? 0 : Math.min(MAX_PREFIX_LENGTH, all.getLast().length());
-        byPrefix = all.stream().collect(Collectors.groupingBy(form -> prefix(form, 0)));
+    private SecretMask(Consumer<SecretMask> fill) {
+        fill.accept(this);
+        prefixLength = Math.min(MAX_PREFIX_LENGTH, variables.keySet().stream().mapToInt(String::length).min().orElse(0));
+        Stream.concat(variables.keySet().stream(), cuts.wholes().stream())
+                .forEach(form -> reachByPrefix.merge(prefix(form, 0), form.length() + CutSecrets.LOOKAHEAD, Math::max));
+        maxReach = reachByPrefix.values().stream().reduce(0, Math::max);
     }
 
-    /** Returns a mask for secrets that are the values of no variables, such as those in files. */
-    public static SecretMask ofValues(Collection<String> secrets) {
-        return new SecretMask(secrets.stream()
-                .distinct()
-                .flatMap(secret -> named(secret, UNNAMED))
-                .filter(form -> form.getKey().length() >= MIN_UNNAMED_LENGTH));
+    /** Returns a mask for secrets that are the values of no variables, such as those in files. The most important ones come first. */
+    public static SecretMask ofValues(Collection<Value> values) {
+        return new SecretMask(mask -> {
+            var added = new HashSet<String>();
+            for (var value : values) {
+                if (added.add(value.secret())) {
+                    mask.add(value.secret(), UNNAMED, added.size() <= MAX_ENCODED_SECRETS);
+                }
+                if (!value.before().isBlank()) {
+                    mask.cuts.addSetting(oneCharPerByte(value.before()),
+                            oneCharPerByte(value.secret().lines().findFirst().orElse("")), UNNAMED);
+                }
+            }
+        });
     }
 
     /** Returns a mask for the secrets of both. */
     public SecretMask and(SecretMask other) {
-        return isEmpty()
-                ? other
-                : other.isEmpty()
-                        ? this
-                        : new SecretMask(
-                                Stream.concat(variables.entrySet().stream(), other.variables.entrySet().stream()));
+        return isEmpty() ? other : other.isEmpty() ? this : new SecretMask(mask -> {
+            for (var part : List.of(this, other)) {
+                part.variables.forEach(mask::addForm);
+                mask.cuts.addAll(part.cuts);
+            }
+        });
     }
 
     /** Whether there is nothing to mask. */
@@ -92,24 +101,21 @@ public final class SecretMask {
         return variables.isEmpty();
     }
 
-    private static Stream<Map.Entry<String, String>> named(String secret, String name) {
-        return forms(secret).filter(form -> !form.isBlank()).map(form -> Map.entry(oneCharPerByte(form), name));
-    }
-
-    private static Stream<String> forms(String secret) {
+    private void add(String secret, String name, boolean inBase64) {
         var lines = secret.strip().lines().map(String::strip).toList();
-        var parts = lines.stream().filter(line -> lines.size() == 1 || line.length() >= MIN_LINE_LENGTH);
-        return Stream.concat(parts.flatMap(SecretMask::escaped),
-                secret.isBlank() ? Stream.empty() : Stream.concat(encoded(secret), beginnings(secret.strip())));
+        var parts = lines.stream().filter(line -> lines.size() == 1 || line.length() >= MIN_LINE_LENGTH).toList();
+        parts.forEach(line -> cuts.addLine(oneCharPerByte(line), name));
+        Stream.concat(parts.stream().flatMap(SecretMask::escaped),
+                inBase64 && !secret.isBlank() ? encoded(secret) : Stream.empty())
+                .distinct()
+                .filter(form -> !form.isBlank())
+                .map(SecretMask::oneCharPerByte)
+                .filter(form -> !name.equals(UNNAMED) || form.length() >= MIN_UNNAMED_LENGTH)
+                .forEach(form -> addForm(form, name));
     }
 
-    /** Returns what a shortened line may show of a random token. The beginnings of other secrets, such as addresses, occur in harmless text. */
-    private static Stream<String> beginnings(String secret) {
-        var token = TOKEN.matcher(secret);
-        return token.matches()
-                ? IntStream.range(token.start(1) + MIN_CUT_LENGTH, Math.min(secret.length(), MAX_CUT_LENGTH + 1))
-                        .mapToObj(end -> secret.substring(0, end))
-                : Stream.empty();
+    private void addForm(String form, String name) {
+        variables.merge(form, name, (first, second) -> second.equals(UNNAMED) ? first : second);
     }
 
     private static Stream<String> encoded(String secret) {
@@ -185,26 +191,34 @@ public final class SecretMask {
         return prefix;
     }
 
-    private record Match(int start, String form) {
-        int end() {
-            return start + form.length();
-        }
-    }
+    private record Match(int start, int end, String variable) {}
 
     /** Returns the secrets that begin before {@code limit}, in a text that has one character for each byte. */
     private List<Match> matches(String bytes, int limit) {
         var matches = new ArrayList<Match>();
         int end = isEmpty() ? 0 : Math.min(limit, bytes.length() - prefixLength + 1);
         for (int at = 0; at < end; at++) {
-            for (var form : byPrefix.getOrDefault(prefix(bytes, at), List.of())) {
-                if (bytes.startsWith(form, at)) {
-                    matches.add(new Match(at, form));
-                    at += form.length() - 1;
-                    break;
-                }
+            var reach = reachByPrefix.get(prefix(bytes, at));
+            var match = reach == null ? null : longestMatch(bytes.substring(at, Math.min(bytes.length(), at + reach)), at);
+            if (match != null) {
+                matches.add(match);
+                at = match.end() - 1;
             }
         }
         return matches;
+    }
+
+    /** Returns the whole or cut secret with which {@code rest} begins, which is the text from {@code start} on. */
+    private @Nullable Match longestMatch(String rest, int start) {
+        var form = variables.floorEntry(rest);
+        while (form != null && !rest.startsWith(form.getKey())) {
+            form = variables.floorEntry(rest.substring(0, CutSecrets.sharedLength(rest, form.getKey())));
+        }
+        var whole = form == null ? null : new Match(start, start + form.getKey().length(), form.getValue());
+        var cut = cuts.atStartOf(rest).orElse(null);
+        return cut == null || whole != null && whole.end() >= start + cut.length()
+                ? whole
+                : new Match(start, start + cut.length(), cut.variable());
     }
 
     private List<Match> matches(String text) {
@@ -238,17 +252,16 @@ public final class SecretMask {
 
     /** Returns the names of all variables whose values this mask replaces. */
     public Set<String> variables() {
-        return names(variables.keySet().stream());
+        return names(variables.values().stream());
     }
 
     /** The names of the variables whose values are in the text. */
     public Set<String> variablesIn(String text) {
-        return names(matches(text).stream().map(Match::form));
+        return names(matches(text).stream().map(Match::variable));
     }
 
-    private Set<String> names(Stream<String> forms) {
-        return forms.map(form -> variables.getOrDefault(form, UNNAMED))
-                .filter(name -> !name.equals(UNNAMED))
+    private static Set<String> names(Stream<String> names) {
+        return names.filter(name -> !name.equals(UNNAMED))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -273,7 +286,7 @@ public final class SecretMask {
                 return Arrays.copyOf(bytes, count);
             }
             var text = heldBack + new String(bytes, 0, count, StandardCharsets.ISO_8859_1);
-            return maskUpTo(text, Math.max(text.lastIndexOf('\n') + 1, text.length() - maxFormLength + 1));
+            return maskUpTo(text, Math.max(text.lastIndexOf('\n') + 1, text.length() - maxReach + 1));
         }
 
         /** Returns the rest at the end of the stream. */
@@ -288,7 +301,7 @@ public final class SecretMask {
          */
         private byte[] maskUpTo(String text, int safeEnd) {
             var matches = matches(text, safeEnd);
-            found.addAll(names(matches.stream().map(Match::form)));
+            found.addAll(names(matches.stream().map(Match::variable)));
             int end = Math.max(matches.isEmpty() ? 0 : matches.getLast().end(), safeEnd);
             heldBack = text.substring(end);
             return masked(text, matches, end);

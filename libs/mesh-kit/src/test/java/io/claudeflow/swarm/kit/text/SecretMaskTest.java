@@ -63,7 +63,8 @@ class SecretMaskTest {
 
     @Test
     void aTokenThatIsCutOffIsMaskedButNotTheBeginningOfAnAddress() {
-        var mask = SecretMask.ofValues(List.of("sk-dummy-a1b2c3d4e5f6g7h8i9j0", "https://example.org/a1b2c3d4e5f6g7"));
+        var mask = SecretMask.ofValues(List.of(new SecretMask.Value("", "sk-dummy-a1b2c3d4e5f6g7h8i9j0"),
+                new SecretMask.Value("", "https://example.org/a1b2c3d4e5f6g7")));
 
         assertEquals("KEY=***\n***… sk-dummy-other https://example.org/",
                 mask.on("KEY=sk-dummy-a1b2c3d4e5f\nsk-dummy-a1b2c3d4… sk-dummy-other https://example.org/"));

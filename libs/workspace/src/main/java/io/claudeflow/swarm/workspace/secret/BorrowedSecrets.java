@@ -13,9 +13,6 @@ import java.util.TreeMap;
 
 /** Lists the files of the user's machine whose secrets a step may meet in what it borrows. */
 public final class BorrowedSecrets {
-    /** The search of a folder that the user has named ends after this many files. */
-    private static final int MAX_VISITED = 100_000;
-
     private final Map<String, FileVersion> files = new TreeMap<>();
 
     private BorrowedSecrets() {}
@@ -49,12 +46,10 @@ public final class BorrowedSecrets {
     private void addTree(Path top) throws IOException {
         var above = top.resolveSibling("");
         Files.walkFileTree(top, new SimpleFileVisitor<>() {
-            private int visited;
-
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 add(file.equals(top) ? file.toString() : above.relativize(file).toString(), file);
-                return ++visited < MAX_VISITED ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+                return FileVisitResult.CONTINUE;
             }
 
             /** A step cannot read such a file either. */

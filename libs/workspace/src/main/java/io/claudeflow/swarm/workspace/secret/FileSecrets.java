@@ -5,29 +5,39 @@ import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Searches files for secrets, and makes the mask for them. One thread uses it. */
 public final class FileSecrets {
-    /** A larger file is data. */
-    static final int MAX_FILE_BYTES = 1 << 20;
-    /** These limits bound the time of a search and the size of a mask. Files with credentials are searched first. */
-    static final long MAX_BYTES = 32 << 20;
-    private static final int MAX_SECRETS = 5_000;
+    /** This limit bounds the time of a search. It does not apply to files with credentials. */
+    private static final long MAX_BYTES = 256 << 20;
+    /** This limit bounds the memory that a mask needs. */
+    private static final int MAX_SECRETS = 50_000;
+    /** A larger file is read in pieces. They overlap, so that each secret is whole in one of them. */
+    private static final int PIECE_BYTES = 4 << 20;
+    private static final int OVERLAP_BYTES = 256 << 10;
+    private static final String ADVICE = "; list files that the task does not need in a .swarmignore";
+    /** Each value that is looked up in the sources takes time. Further ones are masked everywhere. */
+    private static final int MAX_COMPARED = 1_000;
     /** Such a value occurs in any output by chance. */
     private static final Pattern SHORT = Pattern.compile("(?s).{0,5}|\\d{0,7}");
     private static final Pattern SINGLE_WORD = Pattern.compile("\\p{L}{1,11}|\\d+");
 
     private final Set<Setting> found = new LinkedHashSet<>();
     private final Set<String> filesWithSecrets = new HashSet<>();
+    private final List<String> skipped = new ArrayList<>();
+    private long admittedBytes;
+    private boolean missesCredentials;
 
     /** @param path it tells the kind of the file, and need not be unique */
     record Candidate(String path, SearchedFile kind, FileVersion file) {}
@@ -37,29 +47,70 @@ public final class FileSecrets {
         var candidates = new ArrayList<Candidate>();
         files.forEach((path, file) -> SearchedFile.of(path)
                 .ifPresent(kind -> candidates.add(new Candidate(path, kind, file))));
-        search(candidates);
+        // The largest files are the most likely ones to be data.
+        candidates.sort(Comparator.comparing((Candidate candidate) -> candidate.kind() != SearchedFile.CREDENTIALS)
+                .thenComparingLong(candidate -> candidate.file().size()));
+        for (var candidate : candidates) {
+            if (candidate.file().mode() != FileVersion.Mode.LINK
+                    && admit(candidate.path(), candidate.kind(), candidate.file().size())) {
+                search(candidate);
+            }
+        }
         return this;
     }
 
-    void search(List<Candidate> candidates) throws IOException {
-        long bytes = 0;
-        for (var candidate : candidates.stream().sorted(Comparator.comparing(Candidate::kind)).toList()) {
-            var file = candidate.file();
-            if (file.mode() == FileVersion.Mode.LINK || file.size() > MAX_FILE_BYTES) {
-                continue;
-            }
-            bytes += file.size();
-            if (bytes > MAX_BYTES || found.size() >= MAX_SECRETS) {
-                return;
-            }
-            // Without its zero bytes, text in UTF-16 is readable too.
-            var text = new String(file.bytes(), StandardCharsets.UTF_8).replace("\0", "");
-            var settings = Setting.in(candidate.path(), candidate.kind(), text);
-            if (!settings.isEmpty()) {
-                found.addAll(settings);
-                filesWithSecrets.add(candidate.path());
+    /** Counts a file against the limit of bytes, and returns whether it is to be searched. */
+    boolean admit(String path, SearchedFile kind, long size) {
+        if (kind == SearchedFile.CREDENTIALS) {
+            return true;
+        }
+        if (admittedBytes + size > MAX_BYTES) {
+            skipped.add(path);
+            return false;
+        }
+        admittedBytes += size;
+        return true;
+    }
+
+    void search(Candidate candidate) throws IOException {
+        try (var in = candidate.file().content().open()) {
+            var piece = in.readNBytes((int) Math.min(candidate.file().size(), PIECE_BYTES));
+            while (searchPiece(candidate, piece) && piece.length == PIECE_BYTES) {
+                System.arraycopy(piece, PIECE_BYTES - OVERLAP_BYTES, piece, 0, OVERLAP_BYTES);
+                int length = OVERLAP_BYTES + in.readNBytes(piece, OVERLAP_BYTES, PIECE_BYTES - OVERLAP_BYTES);
+                piece = length == PIECE_BYTES ? piece : Arrays.copyOf(piece, length);
             }
         }
+    }
+
+    /** Returns whether the mask has room for all secrets of the piece. */
+    private boolean searchPiece(Candidate candidate, byte[] piece) {
+        // Without its zero bytes, text in UTF-16 is readable too.
+        var text = new String(piece, StandardCharsets.UTF_8).replace("\0", "");
+        for (var setting : Setting.in(candidate.path(), candidate.kind(), text)) {
+            filesWithSecrets.add(candidate.path());
+            if (found.size() >= MAX_SECRETS && !found.contains(setting)) {
+                skipped.add(candidate.path());
+                missesCredentials |= candidate.kind() == SearchedFile.CREDENTIALS;
+                return false;
+            }
+            found.add(setting);
+        }
+        return true;
+    }
+
+    /** Says which files were not searched whole, if there are any. */
+    public Optional<String> gap() {
+        return skipped.stream()
+                .findFirst()
+                .map(first -> "the search for secrets is limited to " + (MAX_BYTES >> 20) + " MiB of settings and "
+                        + MAX_SECRETS + " secrets, so it has not covered " + first
+                        + (skipped.size() > 1 ? " and " + (skipped.size() - 1) + " more" : "") + ADVICE);
+    }
+
+    /** Whether the mask lacks secrets of a file with credentials. No model may then get the files. */
+    public boolean missesCredentials() {
+        return missesCredentials;
     }
 
     /**
@@ -73,12 +124,12 @@ public final class FileSecrets {
         var others = new TreeMap<>(sources);
         others.keySet().removeAll(filesWithSecrets);
         var values = new HashMap<String, String>();
-        found.forEach(setting -> values.put(setting.value(), setting.value()));
+        found.stream().limit(MAX_COMPARED).forEach(setting -> values.put(setting.value(), setting.value()));
         var words = SourceWords.among(values, others, (_, value) -> !SINGLE_WORD.matcher(value).matches());
         return SecretMask.ofValues(found.stream()
                 .map(setting -> SHORT.matcher(setting.value()).matches() || words.contains(setting.value())
-                        ? setting.text()
-                        : setting.value())
+                        ? new SecretMask.Value("", setting.text())
+                        : new SecretMask.Value(setting.beforeValue(), setting.value()))
                 .toList());
     }
 }

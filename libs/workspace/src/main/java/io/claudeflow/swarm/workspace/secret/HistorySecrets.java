@@ -8,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,19 +37,17 @@ public final class HistorySecrets {
             if (versions.isEmpty()) {
                 return;
             }
-            var headers = headersWithinLimits(git, scratch, versions);
+            var headers = headersWithinLimits(git, scratch, versions, secrets);
             git.write(scratch, out -> Git.write(out, lines(List.copyOf(headers.keySet()))), "cat-file", "--batch");
             try (var contents = FileChannel.open(scratch)) {
-                var candidates = new ArrayList<FileSecrets.Candidate>();
                 long offset = 0;
                 for (var entry : headers.entrySet()) {
                     offset += entry.getValue().length() + 1;
                     long size = size(entry.getValue());
-                    candidates.add(new FileSecrets.Candidate(entry.getKey().path(), entry.getKey().kind(),
+                    secrets.search(new FileSecrets.Candidate(entry.getKey().path(), entry.getKey().kind(),
                             FileVersion.of(contents, offset, size)));
                     offset += size + 1;
                 }
-                secrets.search(candidates);
             }
         } finally {
             Files.deleteIfExists(scratch);
@@ -73,17 +70,16 @@ public final class HistorySecrets {
     }
 
     /** Returns the line that git prints before the content of each version. A partial clone lacks some versions, which no step can read either. */
-    private static Map<Version, String> headersWithinLimits(Git git, Path scratch, List<Version> versions)
-            throws IOException {
+    private static Map<Version, String> headersWithinLimits(Git git, Path scratch, List<Version> versions,
+            FileSecrets secrets) throws IOException {
         git.write(scratch, out -> Git.write(out, lines(versions)), "cat-file", "--batch-check");
         var answers = Files.readAllLines(scratch);
         var headers = new LinkedHashMap<Version, String>();
-        long bytes = 0;
-        for (int at = 0; at < versions.size() && bytes < FileSecrets.MAX_BYTES; at++) {
+        for (int at = 0; at < versions.size(); at++) {
             var header = answers.get(at);
-            if (header.contains(" blob ") && size(header) <= FileSecrets.MAX_FILE_BYTES) {
-                headers.put(versions.get(at), header);
-                bytes += size(header);
+            var version = versions.get(at);
+            if (header.contains(" blob ") && secrets.admit(version.path(), version.kind(), size(header))) {
+                headers.put(version, header);
             }
         }
         return headers;

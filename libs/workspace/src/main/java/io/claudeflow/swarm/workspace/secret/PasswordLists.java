@@ -13,8 +13,9 @@ final class PasswordLists {
     /** A word of letters alone is rather a part of a sentence. */
     private static final Pattern LAST_WORD = Pattern
             .compile("(?:^|[\\s:=])(?=\\p{L}*+[^\\s:=.\\p{L}])([^\\s:=]{6,200}+)\\s*+$");
-    /** A longer list is a dictionary of weak passwords, whose words also occur in code. */
+    /** A longer list without names is a dictionary of weak passwords, whose words also occur in code. */
     private static final int MAX_LIST_LINES = 100;
+    private static final Pattern ACCOUNT = Pattern.compile("\\s*+[^\\s:=]++[\\s:=]++\\S");
 
     private PasswordLists() {}
 
@@ -24,8 +25,9 @@ final class PasswordLists {
             var header = cells(lines.getFirst());
             return lines.stream().skip(1).flatMap(line -> secretsOfRow(header, line));
         }
-        return LIST_NAME.matcher(path).matches() && lines.size() <= MAX_LIST_LINES
+        return LIST_NAME.matcher(path).matches()
                 ? lines.stream()
+                        .filter(line -> lines.size() <= MAX_LIST_LINES || ACCOUNT.matcher(line).lookingAt())
                         .flatMap(
                                 line -> LAST_WORD.matcher(line).results().map(word -> new Setting(word.group(1), line)))
                 : Stream.empty();

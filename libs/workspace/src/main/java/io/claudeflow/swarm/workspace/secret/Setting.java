@@ -73,7 +73,9 @@ public record Setting(String value, String text) {
     /** These patterns match names in lower case whose words are joined by underscores. */
     private static final Pattern SECRET_NAME = Pattern.compile(
             "(?!.*(existing|pull|page|next|public|publishable)_).*(passw(or)?d|passphrase|secret|token|(^|_)(pass|pwd|pw|auth|authorization)"
-                    + "|api_?keys|(api|access|account|app|client|encryption|license|master|private|secret|signing)_?key(_base|_data|_id)?)(_?\\d+)?");
+                    + "|api_?keys|(api|access|account|app|client|encryption|license|master|private|secret|signing"
+                    + "|openai|anthropic|claude|gemini|google|azure|aws|mistral|groq|cohere|openrouter|deepseek|stripe|sendgrid|mailgun|twilio|maps"
+                    + "|jwt|hmac|admin|service|subscription)_?key(_base|_data|_id)?)(_?\\d+)?");
     private static final Pattern SECRET_NAME_OF_CREDENTIALS = Pattern.compile(
             "(?!.*(public|publishable)_|.*_(ur[il]|path|file|dir|name|id|host|ttl|type|mode|header|length|prefix|algorithm|expir[a-z]*|in|seconds|minutes|days"
                     + "|limit|min|max|lifetime|timeout|issuer|audience|region)$)"
@@ -83,6 +85,11 @@ public record Setting(String value, String text) {
     private static final int MIN_LENGTH = 8;
     /** A constant such as {@code CACHE_KEY} has such a value. */
     private static final Pattern NAME_OF_CODE = Pattern.compile("[a-z]++(?:[_.:-][a-z]++|[A-Z][a-z]{2,}+){0,5}+");
+    /** In a manifest of Kubernetes, the field {@code key} after this text names an entry of a Secret. */
+    private static final Pattern KEY_REFERENCE = Pattern.compile("KeyRef:[\\s{]++(?:name: \\S++\\s++)?\\z");
+    /** A key with such a name finds or orders data, and opens nothing. */
+    private static final Pattern KEY_OF_DATA = Pattern.compile(
+            ".*(primary|foreign|partition|sort|range|hash|row|cache|routing|object|s3|project|label|topology|host|gpg|ssh|site|idempotency)_key");
     /** A run of letters and digits that no person has chosen. */
     private static final Pattern RANDOM = Pattern
             .compile("(?<![A-Za-z0-9])(?=[A-Za-z]*+\\d++[A-Za-z]++\\d)[A-Za-z0-9]{20,}+");
@@ -158,7 +165,8 @@ public record Setting(String value, String text) {
         boolean hasSecretName = SECRET_NAME.matcher(name).matches()
                 || amongCredentials && SECRET_NAME_OF_CREDENTIALS.matcher(name).matches();
         boolean namesKey = name.matches("(.*_)?key") && SECRET_NAME_OF_CREDENTIALS.matcher(name).matches();
-        if (!hasSecretName && !amongCredentials && !namesKey) {
+        if (!hasSecretName && !amongCredentials && !namesKey || name.equals("key")
+                && KEY_REFERENCE.matcher(text).region(Math.max(0, named.start() - 3 * MAX_INDENT), named.start()).find()) {
             return;
         }
         valueAfter(path, kind, text, named).ifPresent(match -> {
@@ -168,16 +176,34 @@ public record Setting(String value, String text) {
                     ? amongCredentials || (hasFormOfSecret(kind, name, value) || Wording.isPassphrase(name, value))
                             && !Wording.isLabel(path, value) && !Wording.namesSecret(name, value)
                     : RANDOM.matcher(value).find() && (amongCredentials || value.matches("[\\w+/=-]+"))
-                            || namesKey && named.group(1).matches("[A-Z\\d_]+_KEY")
+                            || namesKey && (named.group(1).matches("[A-Z\\d_]+_KEY") || isKeyOfService(name, value))
                                     && !NAME_OF_CODE.matcher(value).matches()
                                     && hasFormOfSecret(kind, name, value);
+            boolean isReference = !SearchedFile.isPersonal(path) && Wording.onlyRefers(named.group(1), value)
+                    || text.charAt(match.end() - 1) != '\'' && isVariable(path, value);
             // The lines of a key are found apart from the markers around them.
-            if (isSecret && !value.contains("-----BEGIN") && (amongCredentials || !words(value).equals(name))) {
+            if (isSecret && !isReference && !value.contains("-----BEGIN") && (amongCredentials || !words(value).equals(name))) {
                 Stream.of(value, CONTINUATION.matcher(written).replaceAll("\n"))
                         .distinct()
                         .forEach(form -> found.add(of(form, text, named, match)));
             }
         });
+    }
+
+    private static boolean isKeyOfService(String name, String value) {
+        return name.endsWith("_key") && !KEY_OF_DATA.matcher(name).matches()
+                && value.matches("(?=.*(\\d[A-Za-z]|[A-Za-z]\\d\\d|-\\d\\d))(?=.*[A-Za-z])[\\w+=-]+");
+    }
+
+    /** Outside a shell script, a single word after a dollar sign may be a password. */
+    private static boolean isVariable(String path, String value) {
+        return value.matches(path.endsWith(".sh") ? "\\$\\w+" : "\\$[a-z]+(_[a-z]+){1,9}");
+    }
+
+    /** Returns what stands before the value in its line. It is empty if the file has the value in another form. */
+    String beforeValue() {
+        var before = text.substring(0, Math.max(0, text.lastIndexOf(value)));
+        return before.substring(before.lastIndexOf('\n') + 1).stripLeading();
     }
 
     private static Setting of(String value, String text, MatchResult first, MatchResult last) {
@@ -186,7 +212,8 @@ public record Setting(String value, String text) {
 
     /** Outside a file with credentials, words with spaces between them or in another alphabet are rather a label than a secret. */
     private static boolean hasFormOfSecret(SearchedFile kind, String name, String value) {
-        boolean mayBeShort = kind == SearchedFile.SETTINGS && PASSWORD_NAME.matcher(name).matches();
+        boolean mayBeShort = kind == SearchedFile.SETTINGS && PASSWORD_NAME.matcher(name).matches()
+                || name.endsWith("key") && SECRET_NAME.matcher(name).matches() && value.matches("(?=.*\\d).*[A-Za-z].*");
         return (mayBeShort || value.length() >= MIN_LENGTH)
                 && value.matches("[!-~]++(\\s*\\n\\s*+[!-~]++){0,200}+|(?=.*\\d)\\S++");
     }

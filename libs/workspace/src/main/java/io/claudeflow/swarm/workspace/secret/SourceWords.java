@@ -17,6 +17,8 @@ public final class SourceWords {
     /** Words or a short number, as in {@code unit_price}, {@code eu-west-1}, {@code utf8} and {@code 8080}. */
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\d]{1,20}([ _./:-][\\p{L}\\d]{1,20}){0,4}");
     private static final long MAX_SEARCHED_BYTES = 128 << 20;
+    /** A larger file is data. */
+    private static final int MAX_FILE_BYTES = 1 << 20;
 
     private SourceWords() {}
 
@@ -41,7 +43,7 @@ public final class SourceWords {
             if (found.size() == wanted.size() || bytes > MAX_SEARCHED_BYTES) {
                 break;
             }
-            if (source.getValue().size() <= FileSecrets.MAX_FILE_BYTES
+            if (source.getValue().size() <= MAX_FILE_BYTES
                     && !CredentialFiles.matches(Path.of(source.getKey()))) {
                 var text = new String(source.getValue().bytes(), StandardCharsets.UTF_8);
                 bytes += text.length();

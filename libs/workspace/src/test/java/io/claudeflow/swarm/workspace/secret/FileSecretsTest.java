@@ -1,11 +1,16 @@
 package io.claudeflow.swarm.workspace.secret;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +80,10 @@ class FileSecretsTest {
             .yarnrc               | "//example.org/:_authToken" "§"
             app.properties        | db.password=\\¶    §¶db.host=db
             k8s/db.yaml           | data:¶  mode: readable¶---¶kind: Secret¶stringData:¶  # Ours¶  first: §¶type: Opaque
+            k8s/db.yaml           | kind: Secret¶data: {first: §, second: "§"}¶metadata: {name: shop-database}
+            k8s/db.yaml           | kind: Secret¶stringData: {¶  first: §,¶  second: §¶}
+            k8s/db.json           | {¶  "kind": "Secret",¶  "data": {¶    "first": "§"¶  }¶}
+            config.yaml           | weather_key: §
             sa.json               | {"password": "§"}
             credentials.csv       | User name,Password,Console sign-in URL¶ada,§,https://example.org/console
             Chrome Passwords.csv  | name;url;username;password;note¶;"a;b";ada;"§";¶shop;;bob;;none
@@ -103,6 +112,10 @@ class FileSecretsTest {
             values.yaml       | secret: my-tls-cert¶url: http://localhost:8080/users/ada@example.org¶from: ssh://example.org:shop/cart@v2
             form.yaml         | password: Mot de passe¶db_password: Enter it here¶forgot_password: send a new one
             k8s/db.yaml       | kind: Secret¶stringData:¶  url: "db://{{ .Values.host }}/shop"¶metadata:¶  name: shop-database
+            values.yaml       | secretKey: postgres-password¶auth: OAuth2Password¶password: the one of the account¶cache_key: linux-x64
+            deploy.sh         | TOKEN=$my_value¶PASSWORD="$answer"
+            .env              | TOKEN=$my_value
+            k8s/db.yaml       | kind: Secret¶---¶secretKeyRef:¶  name: shop¶  key: database
             cart.py           | password = "dummy-Value-17"
             """)
     void harmlessValuesAndCodeStay(String path, String content) throws IOException {
@@ -115,6 +128,9 @@ class FileSecretsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             .env           | DB_PASSWORD=§                             | dummy(17)
             config.yaml    | password: "§"¶host: db                    | correct horse battery
+            config.yaml    | password: §                               | Correct Horse Battery
+            config.yaml    | password: §                               | the quick brown fox
+            config.yaml    | openai_key: §                             | dummy7
             app.properties | spring.datasource.password=§              | Correct Horse Battery
             compose.yaml   | DATABASE_URL: postgres://shop:§@db/shop   | k7/dummy+17
             """)
@@ -150,5 +166,51 @@ class FileSecretsTest {
     void aSecretIsAlsoMaskedWhereATestRepeatsIt() throws IOException {
         assertEquals("API_KEY=***\nassert key == '***'",
                 shown(".env", "API_KEY=" + SECRET + "\n", "assert key == '" + SECRET + "'"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            .env    | DB_PASSWORD=dummy horse battery staple                          | ***
+            .env    | URL=db://shop:dummy-horse-battery@db                            | URL=db***
+            .env    | JWT=eyJkdW1teSI6MX0.eyJkdW1teSI6Mn0.ZHVtbXk                     | JWT=***
+            key.pem | -----BEGIN PRIVATE KEY-----¶ZHVtbXkgZHVtbXk/ZHVtbXkgZHVtbXk¶-----END | -----BEGIN PRIVATE KEY--¶***¶-----END
+            """)
+    void aSecretThatIsCutOffIsMasked(String path, String content, String expected) throws IOException {
+        var text = content.replace('¶', '\n');
+        var mask = new FileSecrets().search(Map.of(path, file(text))).mask(Map.of());
+
+        assertEquals(expected.replace('¶', '\n'), mask.on(text.replaceAll("(?m)^(.{24}).*", "$1")));
+    }
+
+    @Test
+    void aWordWithWhichAPasswordBeginsStays() throws IOException {
+        assertEquals("DB_PASSWORD=***\nDB_NAME=inventory\n",
+                shown(".env", "DB_PASSWORD=inventory-2024\nDB_NAME=inventory\n", ""));
+    }
+
+    @Test
+    void aLargeFileAndManySecretsAreSearchedWhole() throws IOException {
+        var secrets = new FileSecrets().search(Map.of("credentials.csv", passwords(6_000), "big.yaml",
+                file(" \n".repeat(2_200_000) + "password: " + SECRET)));
+
+        assertEquals("*** ***", secrets.mask(Map.of()).on("dummy-5999 " + SECRET));
+        assertEquals(Optional.empty(), secrets.gap());
+    }
+
+    @Test
+    void aSearchThatIsIncompleteSaysSo() throws IOException {
+        var huge = new FileVersion(FileVersion.Mode.PLAIN, 600 << 20, file("API_KEY=" + SECRET).content());
+        var secrets = new FileSecrets().search(Map.of("data.json", huge, ".env", huge));
+
+        assertEquals("***", secrets.mask(Map.of()).on(SECRET));
+        assertTrue(secrets.gap().orElseThrow().contains("has not covered data.json;"));
+        assertFalse(secrets.missesCredentials());
+        assertTrue(new FileSecrets().search(Map.of("credentials.csv", passwords(50_001))).missesCredentials());
+    }
+
+    private static FileVersion passwords(int count) {
+        return file(IntStream.range(0, count)
+                .mapToObj(row -> "dummy-" + row)
+                .collect(Collectors.joining("\n", "password\n", "\n")));
     }
 }
