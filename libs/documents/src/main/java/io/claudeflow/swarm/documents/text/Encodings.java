@@ -1,21 +1,28 @@
 package io.claudeflow.swarm.documents.text;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.apache.tika.detect.BOMDetector;
+import org.apache.tika.detect.CompositeEncodingDetector;
 import org.apache.tika.detect.DefaultEncodingDetector;
 import org.apache.tika.detect.EncodingDetector;
+import org.apache.tika.detect.EncodingDetectorContext;
+import org.apache.tika.detect.EncodingResult;
+import org.apache.tika.detect.EncodingResult.ResultType;
 import org.apache.tika.io.TikaInputStream;
 import org.apache.tika.metadata.HttpHeaders;
 import org.apache.tika.metadata.Metadata;
 import org.apache.tika.parser.ParseContext;
-import org.apache.tika.utils.CharsetUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Asks Tika for the encoding of a text. Tika weighs a byte order mark, a declared encoding and the bytes themselves. */
@@ -24,12 +31,14 @@ public final class Encodings {
     public static final String UNCERTAIN = ", but fits other encodings too, so special characters may be wrong; save it as UTF-8";
     /** Tika looks at this much of a file. */
     private static final int EXAMINED_BYTES = 16 << 20;
-    private static final EncodingDetector DETECTOR = new DefaultEncodingDetector();
-    /** One special character fits many encodings. Unless this one is declared, Tika reads Tromsø as Tromsų. */
+    private static final int BLOCK_BYTES = 8 << 10;
+    private static final byte ESCAPE = 0x1B;
+    private static final CompositeEncodingDetector DETECTOR = new DefaultEncodingDetector();
     private static final Charset USUAL = Charset.forName("windows-1252");
-    /** So few different special characters are no proof of another encoding. */
-    private static final int FEW_CHARACTERS = 3;
-    private static final Pattern NAMED = Pattern.compile("(?i)(?:charset|encoding)=[\"']?([\\w-]+)");
+    /** Fewer bytes outside ASCII are no proof of another encoding than the usual one. */
+    private static final int CONVINCING_BYTES = 16;
+    /** Tika's detectors read the declaration of an HTML file, but not that of an XML file. */
+    private static final Pattern XML_DECLARATION = Pattern.compile("<\\?xml[^>]*encoding=[\"']([\\w-]+)");
 
     private Encodings() {}
 
@@ -48,49 +57,92 @@ public final class Encodings {
 
     /** For the names in a zip file, which hardly ever have Windows-1252. */
     public static Charset of(byte[] names) {
-        return detect(names, null);
+        return detect(DETECTOR, names, null);
     }
 
-    /** A file may begin with more ASCII than is examined, and its rest is then most likely UTF-8. */
+    /** ASCII says nothing about the encoding, so the examined part begins where the file first has something else. */
     public static Charset of(Path file, Consumer<String> warnings) throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            return of(in.readNBytes(EXAMINED_BYTES), Files.size(file) > EXAMINED_BYTES ? "UTF-8" : null, warnings);
+        try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+            byte[] block;
+            do {
+                in.mark(BLOCK_BYTES);
+                block = in.readNBytes(BLOCK_BYTES);
+            } while (block.length == BLOCK_BYTES && isAscii(block));
+            in.reset();
+            return of(in.readNBytes(EXAMINED_BYTES), null, warnings);
         }
     }
 
-    /** Tika would let the usual encoding outweigh even a byte order mark, so it hears of that encoding only for a text that is not Unicode. */
-    private static Charset of(byte[] saved, @Nullable String declared, Consumer<String> warnings) {
-        var plain = detect(saved, declared);
-        var text = new String(saved, plain);
-        if (plain.name().startsWith("UTF") && !text.contains("\uFFFD") || special(text).findAny().isEmpty()
-                || isNamed(saved, text, declared)) {
-            return plain;
+    /** UTF-16 has zero bytes, and ISO-2022 has escapes. */
+    private static boolean isAscii(byte[] block) {
+        for (byte one : block) {
+            if (one <= 0 || one == ESCAPE) {
+                return false;
+            }
         }
-        var charset = detect(saved, USUAL.name());
-        if (!text.equals(new String(saved, charset))
-                || special(text).distinct().count() <= FEW_CHARACTERS && !text.equals(new String(saved, USUAL))) {
+        return true;
+    }
+
+    private static Charset of(byte[] saved, @Nullable String declared, Consumer<String> warnings) {
+        var usual = new UsualEncoding(new ArrayList<>());
+        var detectors = new ArrayList<>(DETECTOR.getDetectors());
+        detectors.add(usual);
+        // A byte order mark decides alone, so that the other detectors then have no results.
+        var chain = new CompositeEncodingDetector(List.of(new BOMDetector(), new CompositeEncodingDetector(detectors)));
+        var detected = detect(chain, saved, declared == null ? declaredInXml(saved) : declared);
+        var text = new String(saved, detected);
+        var agreeing = usual.others().stream().filter(one -> text.equals(new String(saved, one.getDecodeAs()))).toList();
+        // The examined part of a file may end in the middle of a character.
+        boolean intact = text.lastIndexOf('\uFFFD', text.length() - 2) < 0;
+        if (intact && (usual.others().isEmpty() || !agreeing.stream().allMatch(Encodings::isGuess))) {
+            return detected;
+        }
+        // One special character fits many encodings. Tika would read Tromsø as Tromsų, and ¥1200 as •1200.
+        var charset = text.length() == saved.length && special(saved).distinct().count() == 1 ? USUAL : detected;
+        long evidence = special(saved).count();
+        boolean unproven = evidence > 0 && evidence < CONVINCING_BYTES || !charset.equals(detected);
+        if (!intact || agreeing.isEmpty() || unproven && !text.equals(new String(saved, USUAL))) {
             warnings.accept("the text was read as " + charset.name() + UNCERTAIN);
         }
         return charset;
     }
 
-    /** Whether the mail, or the head of an HTML or XML file, names an encoding that gives this text. */
-    private static boolean isNamed(byte[] saved, String text, @Nullable String declared) {
-        return Stream
-                .concat(Stream.ofNullable(declared), NAMED.matcher(text).results().limit(1).map(one -> one.group(1)))
-                .filter(CharsetUtils::isSupported)
-                .anyMatch(name -> text.equals(new String(saved, CharsetUtils.forName(name))));
+    /**
+     * Follows Tika's own detectors, and declares Windows-1252 if these have only guessed. Tika then needs good evidence to choose another encoding.
+     *
+     * @param others receives the first choice of each other detector
+     */
+    private record UsualEncoding(List<EncodingResult> others) implements EncodingDetector {
+        @Override
+        public List<EncodingResult> detect(TikaInputStream in, Metadata metadata, ParseContext context) {
+            context.get(EncodingDetectorContext.class)
+                    .getResults()
+                    .forEach(result -> others.add(result.getEncodingResults().getFirst()));
+            return others.stream().allMatch(Encodings::isGuess)
+                    ? List.of(new EncodingResult(USUAL, 1, USUAL.name(), ResultType.DECLARATIVE))
+                    : List.of();
+        }
     }
 
-    private static IntStream special(String text) {
-        return text.chars().filter(one -> one > Byte.MAX_VALUE);
+    private static boolean isGuess(EncodingResult result) {
+        return result.getResultType() == ResultType.STATISTICAL;
     }
 
-    private static Charset detect(byte[] saved, @Nullable String declared) {
+    private static @Nullable String declaredInXml(byte[] saved) {
+        var found = XML_DECLARATION
+                .matcher(new String(saved, 0, Math.min(saved.length, BLOCK_BYTES), StandardCharsets.ISO_8859_1));
+        return found.find() ? found.group(1) : null;
+    }
+
+    private static IntStream special(byte[] saved) {
+        return IntStream.range(0, saved.length).map(at -> saved[at]).filter(one -> one < 0);
+    }
+
+    private static Charset detect(EncodingDetector detector, byte[] saved, @Nullable String declared) {
         try (var in = TikaInputStream.get(saved)) {
             var metadata = new Metadata();
             metadata.set(HttpHeaders.CONTENT_ENCODING, declared);
-            return DETECTOR.detect(in, metadata, new ParseContext()).getFirst().getDecodeAs();
+            return detector.detect(in, metadata, new ParseContext()).getFirst().getDecodeAs();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

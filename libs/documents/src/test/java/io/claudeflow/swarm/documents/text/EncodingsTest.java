@@ -34,8 +34,7 @@ class EncodingsTest {
 
     @ParameterizedTest
     @CsvSource({"windows-1252,Tromsø", "windows-1252,Ávila", "windows-1252,Acme®", "windows-1252,Ærø",
-        "windows-1250,Dvořák", "IBM850,Müller", "Shift_JIS,238円", "UTF-16LE,Tromsø", "windows-1250,238 zł",
-        "windows-1254,Yılmaz", "windows-1250,Němec", "windows-1250,Győr",
+        "windows-1252,¥1200", "windows-1252,½kg", "windows-1250,Dvořák", "Shift_JIS,238円", "UTF-16LE,Tromsø",
         "windows-1250,<meta charset=windows-1250>Němec"})
     void aTextWithFewSpecialCharactersIsRead(String encoding, String value, @TempDir Path folder) throws IOException {
         var saved = table(value).getBytes(Charset.forName(encoding));
@@ -43,6 +42,21 @@ class EncodingsTest {
         assertEquals(table(value), Encodings.decode(saved));
         assertEquals(table(value),
                 new String(saved, Encodings.of(Files.write(folder.resolve("a.csv"), saved), warnings::add)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"¥1200", "Tromsø", "Greetings from Tromsø", "Greetings from ¥1200", "£5"})
+    void aVeryShortTextIsReadAsWindows1252(String text) {
+        assertEquals(text, Encodings.decode(text.getBytes(Charset.forName("windows-1252"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"windows-1252,Müller", "UTF-8,Müller", "windows-1251,Иванов Сергей Петрович"})
+    void aFileMayBeginWithAnyAmountOfAscii(String encoding, String value, @TempDir Path folder) throws IOException {
+        var file = Files.writeString(folder.resolve("a.csv"), "Smith;13,00\n".repeat(1_500_000) + table(value),
+                Charset.forName(encoding));
+
+        assertTrue(Files.readString(file, Encodings.of(file, warnings::add)).endsWith(table(value)));
     }
 
     @ParameterizedTest
@@ -56,7 +70,8 @@ class EncodingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"windows-1250,Plzeň", "windows-1250,Gdańsk", "windows-1254,Doğan", "windows-1252,¥1200"})
+    @CsvSource({"windows-1250,Plzeň", "windows-1250,Gdańsk", "windows-1254,Doğan", "windows-1252,¥1200",
+        "IBM850,Müller", "windows-1250,238 zł", "windows-1254,Yılmaz", "windows-1250,Němec", "windows-1250,Győr"})
     void anAnswerWithACharacterOfAnUncertainEncodingIsToCheck(String encoding, String value) throws IOException {
         var file = FileVersion.of(table(value).getBytes(Charset.forName(encoding)));
         try (var reader = new DocumentReader(() -> true, warnings::add)) {
