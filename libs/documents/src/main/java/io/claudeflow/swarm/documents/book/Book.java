@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -182,10 +184,12 @@ public final class Book implements Closeable {
             var tab = SourcesSheet.tab(draft, updated.isEmpty());
             if (drafts.stream().noneMatch(other -> other.tab().equals(tab))
                     && (found.containsKey(tab) || SourcesSheet.isNeeded(draft))) {
-                sources.add(SourcesSheet.of(draft, tab));
                 update(SourcesSheet.withFewerNotes(draft), owners,
                         "The sheet " + tab
                                 + " says where each value was found, because so many notes would make this workbook slow.");
+                var deleted = Objects.requireNonNull(updated.get(draft.tab())).removedValues();
+                Optional.ofNullable(found.get(tab)).ifPresent(sheet -> sheet.erase(deleted));
+                sources.add(SourcesSheet.of(draft, tab, deleted));
             } else {
                 update(draft, owners, "");
             }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -27,10 +28,12 @@ final class Canvas {
     private static final String TRACE = "Earlier value: ";
     private static final int MAX_TRACES = 10;
     private static final Pattern BLANKS = Pattern.compile("\\s+");
+    private static final Pattern QUOTATION = Pattern.compile("(?ms)^(Found[^\\n]*?):\\s.*");
 
     private final Grid grid;
     private final Styles styles;
     private final Set<String> earlierNotes;
+    private final boolean dropsQuotations;
     private final Map<Notes.At, Note> notes = new HashMap<>();
     private final Map<String, Boolean> dateFormats = new HashMap<>();
     private final Map<Notes.At, String> newTraces = new HashMap<>();
@@ -40,10 +43,11 @@ final class Canvas {
     /** If a sheet has too many notes, those with the highest rank are dropped. */
     private record Note(String text, int rank) {}
 
-    Canvas(Grid grid, Styles styles, List<String> earlierNotes) {
-        this.grid = grid;
+    Canvas(FoundSheet found, Styles styles) {
+        grid = found.grid();
         this.styles = styles;
-        this.earlierNotes = Set.copyOf(earlierNotes);
+        earlierNotes = Set.copyOf(found.written().notes());
+        dropsQuotations = found.hasLostColumn();
     }
 
     static Value fitted(Value value) {
@@ -127,8 +131,13 @@ final class Canvas {
     String earlierNote(int row, int place) {
         var text = grid.notes().get(new Notes.At(row, place));
         return isOwn(text)
-                ? text.lines().filter(line -> !line.startsWith(TRACE)).collect(Collectors.joining("\n"))
+                ? kept(text.lines().filter(line -> !line.startsWith(TRACE)).collect(Collectors.joining("\n")))
                 : "";
+    }
+
+    /** Returns what stays of an earlier note. A quotation of a whole line may have the value of a deleted column. */
+    String kept(String note) {
+        return dropsQuotations ? QUOTATION.matcher(note).replaceFirst("$1") : note;
     }
 
     private boolean isOwn(String note) {
@@ -143,8 +152,12 @@ final class Canvas {
         }
     }
 
-    /** Replaces the swarm's earlier notes, and returns the digests of the present ones. */
-    List<String> finish() {
+    /**
+     * Replaces the swarm's earlier notes, and returns the digests of the present ones.
+     *
+     * @param ownPlaces tells the swarm's columns. A column that a person has emptied loses its earlier values
+     */
+    List<String> finish(IntPredicate ownPlaces) {
         var present = grid.notes();
         var traces = new HashMap<Notes.At, List<String>>();
         newTraces.forEach((cell, line) -> traces.put(cell, new ArrayList<>(List.of(line))));
@@ -152,7 +165,7 @@ final class Canvas {
             var text = present.get(cell);
             if (isOwn(text)) {
                 text.lines()
-                        .filter(line -> line.startsWith(TRACE))
+                        .filter(line -> line.startsWith(TRACE) && ownPlaces.test(cell.column()))
                         .forEach(line -> traces.computeIfAbsent(cell, _ -> new ArrayList<>()).add(line));
                 present.set(cell, "");
             } else {

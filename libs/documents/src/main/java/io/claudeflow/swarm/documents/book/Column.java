@@ -51,6 +51,15 @@ public record Column(Role role, String field, String heading, String path, boole
         return indexes;
     }
 
+    /** Whether its cells have the values of an item or of an answer. */
+    boolean hasValues() {
+        return role == Role.ANSWER || role == Role.ITEM;
+    }
+
+    Column asHidden() {
+        return new Column(role, field, heading, path, nested, true);
+    }
+
     Column headed(String other) {
         return new Column(role, field, other, path, nested, hidden);
     }

@@ -89,6 +89,26 @@ final class FoundSheet {
         return column < columnPlaces.length ? columnPlaces[column] : -1;
     }
 
+    /** Whether a person has deleted a column with values, now or before an earlier update. */
+    boolean hasLostColumn() {
+        return IntStream.range(0, columnPlaces.length)
+                .filter(column -> columnPlaces[column] < 0)
+                .mapToObj(written.columns()::get)
+                .anyMatch(column -> column.hasValues() && !column.hidden());
+    }
+
+    /** Empties the columns with these IDs, which count as deleted from then on. */
+    void erase(Set<String> ids) {
+        for (int column = 0; column < columnPlaces.length; column++) {
+            int place = columnPlaces[column];
+            if (place >= 0 && ids.contains(written.columns().get(column).id())) {
+                grid.rows().tailMap(header).values().forEach(row -> grid.set(row, place, Value.EMPTY));
+                columnPlaces[column] = -1;
+                ownPlaces.clear(place);
+            }
+        }
+    }
+
     /** Returns where a recorded row is, or -1. */
     int rowPlace(int at) {
         return rowPlaces[at];

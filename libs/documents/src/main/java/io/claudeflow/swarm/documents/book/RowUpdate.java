@@ -128,11 +128,22 @@ final class RowUpdate {
             case CONFIRMATION -> null;
             case WARNING -> Content
                     .of(warning(fate, before.value(column).matches(shown(column)) ? shown(column).text() : "", given));
-            case ANSWER, POSITION -> fate == Fate.DROPPED ? Content.EMPTY : fate == Fate.CURRENT ? given : null;
+            case ANSWER, POSITION -> fate == Fate.DROPPED
+                    ? Content.EMPTY
+                    : fate == Fate.CURRENT && given != null ? given : shortenedSource(column);
             // Another row of the input has that number now.
             case ROW_NUMBER -> fate.isAbsent() ? Content.of("earlier " + before.owner()) : given;
             case ITEM, PHASE, ERROR -> given;
         };
+    }
+
+    /** The cells of a sheet of sources are notes. Returns null if the cell is to stay as it is. */
+    private @Nullable Content shortenedSource(int column) {
+        if (takesEdits() || !before.value(column).matches(shown(column))) {
+            return null;
+        }
+        var kept = canvas.kept(shown(column).text());
+        return kept.equals(shown(column).text()) ? null : Content.of(kept);
     }
 
     private String warning(Fate fate, String earlier, @Nullable Content given) {

@@ -36,7 +36,7 @@ final class SheetUpdate {
         this.owners = owners;
         this.tally = tally;
         layout = new Layout(found, draft, file.styles());
-        sheet = new RowUpdate.Sheet(found, layout, new Canvas(found.grid(), file.styles(), found.written().notes()),
+        sheet = new RowUpdate.Sheet(found, layout, new Canvas(found, file.styles()),
                 tally, store, !found.written().list().isEmpty() && Written.listOf(draft.columns()).isEmpty());
         rows = found.isEmptied() ? List.of() : found.written().rows();
         rows.forEach(row -> keys.add(row.key()));
@@ -234,7 +234,7 @@ final class SheetUpdate {
                         "The last run did not have this field, so these are earlier values.");
             }
         }
-        var notes = canvas.finish();
+        var notes = canvas.finish(layout::isOwn);
         if (canvas.lostNotes() > 0) {
             tally.add(Tally.Event.LOST_NOTES, Integer.toString(canvas.lostNotes()));
         }

@@ -3,6 +3,8 @@ package io.claudeflow.swarm.documents.book;
 import io.claudeflow.swarm.documents.book.Draft.Content;
 import io.claudeflow.swarm.documents.sheet.CellValue;
 import io.claudeflow.swarm.documents.xlsx.Value;
+import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Notes that are too many become the cells of a further sheet, which has the same rows and columns. Pure. */
@@ -36,8 +38,10 @@ final class SourcesSheet {
         return cell.mark() != Mark.NONE && cell.mark() != Mark.CONFIRMED;
     }
 
-    static Draft of(Draft draft, String tab) {
-        return changed(draft, tab, false, cell -> cell.note().isEmpty()
+    /** @param deleted the IDs of the columns that a person has deleted from the draft's sheet. They get no place here either */
+    static Draft of(Draft draft, String tab, Set<String> deleted) {
+        var columns = draft.columns().stream().map(one -> deleted.contains(one.id()) ? one.asHidden() : one).toList();
+        return changed(draft, tab, columns, false, cell -> cell.note().isEmpty()
                 ? cell
                 : new Content(Value.of(cell.note().replace('\n', ' ')), CellValue.GENERAL, cell.mark(), ""));
     }
@@ -45,12 +49,13 @@ final class SourcesSheet {
     /** Cells that are to check or corrected keep their notes, unless even these are too many. */
     static Draft withFewerNotes(Draft draft) {
         boolean none = hasMoreThanTheLimit(draft, true);
-        return changed(draft, draft.tab(), true,
+        return changed(draft, draft.tab(), draft.columns(), true,
                 cell -> !none && needsItsNote(cell) ? cell : new Content(cell.value(), cell.format(), cell.mark(), ""));
     }
 
-    private static Draft changed(Draft draft, String tab, boolean takesEdits, UnaryOperator<Content> change) {
-        return new Draft(tab, draft.columns(), draft.lines(),
+    private static Draft changed(Draft draft, String tab, List<Column> columns, boolean takesEdits,
+            UnaryOperator<Content> change) {
+        return new Draft(tab, columns, draft.lines(),
                 line -> draft.cells().apply(line).stream().map(change).toList(), takesEdits, draft.itemsAreRows());
     }
 }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.documents.book;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What the swarm has written into a workbook. It is a stored format, which {@link WrittenSheet} keeps in that workbook. It has no value of a cell, but
@@ -21,6 +22,15 @@ record Written(List<Sheet> sheets) {
         /** The path of the list whose elements are the rows; empty: each row is an item. */
         String list() {
             return listOf(columns);
+        }
+
+        /** The IDs of the deleted columns that had values. */
+        Set<String> removedValues() {
+            return columns.stream()
+                    .filter(Column::hasValues)
+                    .map(Column::id)
+                    .filter(removed::contains)
+                    .collect(Collectors.toSet());
         }
     }
 

@@ -7,8 +7,6 @@ import io.claudeflow.swarm.documents.xlsx.Value;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,17 +28,12 @@ final class WorkbookCells {
         var origin = table.origin(row);
         var contents = new ArrayList<Content>();
         var cells = table.rows().get(row);
-        var valuesByLine = cells.stream()
-                .flatMap(cell -> cell.sources().stream())
-                .filter(source -> !source.match().isBlank())
-                .collect(Collectors.groupingBy(ValueSource::line,
-                        Collectors.mapping(ValueSource::match, Collectors.toSet())));
         for (var cell : cells) {
             // The first cell stands for its row, so that one filter by colour finds all rows to check.
             var mark = contents.isEmpty() && origin.lookup() == OutputTable.Lookup.TO_CHECK
                     ? Mark.TO_CHECK
                     : mark(cell);
-            var note = note(cell, origin.item(), valuesByLine);
+            var note = note(cell, origin.item());
             contents.add(switch (value(cell)) {
                 case CellValue.Numeric number -> new Content(Value.of(number.value()), format(number), mark, note);
                 case CellValue.Truth truth -> new Content(Value.of(truth.value()), CellValue.GENERAL, mark, note);
@@ -85,7 +78,7 @@ final class WorkbookCells {
         return cell.type() == JsonCells.Type.BOOLEAN ? new CellValue.Truth(Boolean.parseBoolean(cell.text())) : null;
     }
 
-    private static String note(JsonCells.Cell cell, String item, Map<List<String>, Set<String>> valuesByLine) {
+    private static String note(JsonCells.Cell cell, String item) {
         var sources = cell.sources();
         if (sources.isEmpty()) {
             return "";
@@ -94,9 +87,7 @@ final class WorkbookCells {
             if (only.confirmed() || only.facts().hasNonNull("doubt")) {
                 return only.place() + (only.facts().has("proposal") ? "\nProposal: " + only.text("proposal") : "");
             }
-            return only.place() + (only.found()
-                    ? ":\n" + only.quotation(valuesByLine.getOrDefault(only.line(), Set.of()))
-                    : " in the text of the item " + item + ".");
+            return only.place() + (only.found() ? ":\n" + only.quotation() : " in the text of the item " + item + ".");
         }
         return sources.stream()
                 .limit(MAX_NOTED_VALUES)

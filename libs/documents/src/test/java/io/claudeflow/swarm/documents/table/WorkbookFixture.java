@@ -151,7 +151,10 @@ abstract class WorkbookFixture {
     /** The JSON of the hidden sheet. */
     String record() throws IOException {
         try (var workbook = open()) {
-            var base64 = text(cell(workbook.getSheet(OwnParts.RECORD_SHEET), "A2"));
+            var sheet = workbook.getSheet(OwnParts.RECORD_SHEET);
+            var base64 = IntStream.rangeClosed(1, sheet.getLastRowNum())
+                    .mapToObj(row -> text(sheet.getRow(row).getCell(0)))
+                    .collect(Collectors.joining());
             return new String(new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(base64)))
                     .readAllBytes(), StandardCharsets.UTF_8);
         }

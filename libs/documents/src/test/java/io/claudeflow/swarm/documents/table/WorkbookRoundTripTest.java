@@ -141,9 +141,9 @@ class WorkbookRoundTripTest {
                 List.of(JsonCells.Cell.of("10").withSources(List.of(new ValueSource("/a", amount))),
                         JsonCells.Cell.of("DE8937040044").withSources(List.of(new ValueSource("/b", iban)))))) {
             var row = workbook.getSheetAt(0).getRow(1);
-            assertEquals("Found on line 3:\nPay 10.00 EUR to …",
+            assertEquals("Found on line 3:\n10.00",
                     row.getCell(0).getCellComment().getString().getString());
-            assertEquals("Found on line 3:\n… EUR to DE89 3704 0044",
+            assertEquals("Found on line 3:\nDE89 3704 0044",
                     row.getCell(1).getCellComment().getString().getString());
         }
     }
@@ -155,7 +155,7 @@ class WorkbookRoundTripTest {
                 .put("page", 2)
                 .put("line", 14)
                 .put("before", "above\n<Due> &    ")
-                .put("match", "31.1.30")
+                .put("match", "<31.1.30>    &\u0007")
                 .put("after", "\u0007\nbelow");
         var missing = JsonNodeFactory.instance.objectNode().put("found", false);
         try (var workbook = written(1, List.of(
@@ -163,7 +163,7 @@ class WorkbookRoundTripTest {
                 JsonCells.Cell.of("1850-01-31").asDate().withSources(List.of(new ValueSource("/b", missing)))))) {
             var first = workbook.getSheetAt(0).getRow(1).getCell(0);
             assertEquals(LocalDate.of(2030, 1, 31), first.getLocalDateTimeCellValue().toLocalDate());
-            assertEquals("Found on page 2, line 14:\n<Due> & 31.1.30\u0007",
+            assertEquals("Found on page 2, line 14:\n<31.1.30> &\u0007",
                     first.getCellComment().getString().getString());
             assertEquals(1, first.getCellComment().getClientAnchor().getCol1(), "the note has a box beside its cell");
             assertEquals(FillPatternType.NO_FILL, first.getCellStyle().getFillPattern());

@@ -1,15 +1,23 @@
 package io.claudeflow.swarm.documents.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.documents.book.StoreState;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipInputStream;
 import org.apache.poi.xssf.usermodel.XSSFClientAnchor;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** docs/reference/output-files.md: no value changes without a trace, and a deleted value leaves none. */
 class WorkbookTracesTest extends WorkbookFixture {
@@ -89,6 +97,52 @@ class WorkbookTracesTest extends WorkbookFixture {
         var record = record().replace("Ada11", "");
         assertTrue(record.contains("lines.part"), record);
         assertEquals(List.of(), Stream.of("DE02", "Ada", "Zoe", "\"a\"").filter(record::contains).toList());
+    }
+
+    /** With many rows, the notes are on the sheet of sources. The first row is absent from the updates, and keeps its notes. */
+    @ParameterizedTest
+    @CsvSource({"3", "1300"})
+    void anUpdateLeavesNoValueOfADeletedColumnInTheFile(int count) throws IOException {
+        create(payments(0, count, "IBAN-7 pays 11"));
+        update(WorkbookDrafts.of(payments(1, 2, "IBAN-old", "11")), REDONE);
+        assertTrue(allParts().contains("IBAN-7 pays 11"));
+        edit(sheet -> sheet.forEach(row -> row.getCell(1).setBlank()));
+
+        for (int run = 0; run < 2; run++) {
+            update(WorkbookDrafts.of(payments(1, count, "11")), REDONE);
+            assertFalse(allParts().contains("IBAN-"));
+            assertTrue(allParts().contains("Found on line 3<"), "the first row still says where its total was found");
+        }
+    }
+
+    private static OutputTable payments(int from, int to, String quotedTotal) {
+        return payments(from, to, "IBAN-7", quotedTotal);
+    }
+
+    private static OutputTable payments(int from, int to, String payer, String quotedTotal) {
+        var plain = table(
+                IntStream.range(from, to).mapToObj(at -> "i" + at + " " + payer + " 11 c" + at).toArray(String[]::new));
+        var rows = plain.rows()
+                .stream()
+                .map(row -> List.of(row.get(0), found(row.get(1), payer), found(row.get(2), quotedTotal)))
+                .toList();
+        return new OutputTable(plain.headings(), plain.fields(), rows, 0, false, plain.origins(), plain.paths(),
+                List.of());
+    }
+
+    private static JsonCells.Cell found(JsonCells.Cell cell, String match) {
+        return cell.withSources(List.of(new ValueSource("/a",
+                JsonNodeFactory.instance.objectNode().put("found", true).put("line", 3).put("match", match))));
+    }
+
+    private String allParts() throws IOException {
+        var text = new StringBuilder(record());
+        try (var zip = new ZipInputStream(Files.newInputStream(file))) {
+            while (zip.getNextEntry() != null) {
+                text.append(new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return text.toString();
     }
 
     @Test
