@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus;
 import io.claudeflow.swarm.operator.mesh.memory.UploadUse;
+import io.claudeflow.swarm.operator.shared.adapter.kube.TaskOutlines;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class ResultCollection {
         var status = task.getStatus();
         var pullRequest = status.pullRequest();
         return switch (UploadUse.job(task).orElse("")) {
-            case JobLabel.EXTRACT -> !status.subtasks().isEmpty();
+            case JobLabel.EXTRACT -> TaskOutlines.hasSubtaskStatus(task);
             case JobLabel.FIX -> (pullRequest == null || pullRequest.state() != PullRequestStatus.State.DELIVERED)
                     && status.data().stream().anyMatch(data -> "changes".equals(data.kind()));
             default -> false;

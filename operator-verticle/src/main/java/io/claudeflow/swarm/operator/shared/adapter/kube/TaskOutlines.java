@@ -26,6 +26,8 @@ public final class TaskOutlines {
 
     /** An annotation that exists only in the caches: the API server refuses a name with spaces. */
     private static final String OUTLINE = "cached as an outline";
+    /** The value of that annotation if the whole status lists subtasks. */
+    private static final String WITH_SUBTASKS = "with subtasks";
     private static final List<String> CONTENT = List.of("task", "subtasks", "parameters", "environment", "answer",
             "consensus");
     private static final int MAX_SPEC_CHARS = 2_048;
@@ -50,9 +52,10 @@ public final class TaskOutlines {
         if (object instanceof SwarmTask task) {
             var annotations = new HashMap<>(Objects.requireNonNullElse(task.getMetadata().getAnnotations(), Map.of()));
             annotations.values().removeIf(value -> value == null || value.length() > MAX_ANNOTATION_CHARS);
+            boolean subtasks = hasSubtaskStatus(task);
             boolean spec = reduceSpec(task);
             if (reduceStatus(task) || spec) {
-                annotations.put(OUTLINE, "");
+                annotations.put(OUTLINE, subtasks ? WITH_SUBTASKS : "");
             }
             task.getMetadata().setAnnotations(Map.copyOf(annotations));
             task.getMetadata().setManagedFields(List.of());
@@ -99,6 +102,12 @@ public final class TaskOutlines {
 
     public static boolean isOutline(SwarmTask task) {
         return task.getMetadata().getAnnotations() != null && task.getMetadata().getAnnotations().containsKey(OUTLINE);
+    }
+
+    /** Whether the whole status lists subtasks. An outline still tells that. */
+    public static boolean hasSubtaskStatus(SwarmTask task) {
+        return (task.getStatus() != null && !task.getStatus().subtasks().isEmpty())
+                || (isOutline(task) && WITH_SUBTASKS.equals(task.getMetadata().getAnnotations().get(OUTLINE)));
     }
 
     private static boolean ended(SwarmTask task) {
