@@ -22,6 +22,8 @@
     <module>libs/documents</module>
     <module>libs/sandbox</module>
     <module>libs/forges</module>
+    <module>libs/swarm-client</module>
+    <module>libs/jobs</module>
     <module>hivemind-service</module>
     <module>memory-gateway</module>
     <module>model-gateway</module>
@@ -143,6 +145,8 @@
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>operator-verticle</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>jobs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-benchmarks</artifactId><version>${project.version}</version></dependency>
 

@@ -17,6 +17,8 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>documents</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>jobs</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-client</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>operator-verticle</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId></dependency>

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.client.caller.ExitCode;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.local.DataDirectory;
-import io.claudeflow.swarm.cli.local.KubeTarget;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.target.KubeTarget;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.DiskReserve;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.process.HeapTrimmer;
-import io.claudeflow.swarm.cli.process.ProcessEnd;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.ProcessEnd;
 import io.claudeflow.swarm.kit.log.LineConfigurator;
 import java.nio.file.Path;
 import java.util.Map;

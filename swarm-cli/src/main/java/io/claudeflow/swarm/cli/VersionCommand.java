@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.process.Version;
+import io.claudeflow.swarm.client.caller.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 

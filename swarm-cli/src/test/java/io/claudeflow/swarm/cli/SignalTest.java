@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ProcessEnd;
-import io.claudeflow.swarm.cli.process.Scratch;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.ProcessEnd;
+import io.claudeflow.swarm.client.caller.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.local.kubelet;
 
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.config.Environment;
-import io.claudeflow.swarm.local.process.ProcessRecord;
+import io.claudeflow.swarm.kit.process.ProcessRecord;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.vertx.core.json.JsonObject;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.pki;
 
+import io.claudeflow.swarm.kit.kube.SocketExtension;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Kubeconfig(String name, String server, String caPem, String token, String namespace,
         @Nullable Path socket) {
-    /** The name of the cluster extension that contains the socket. */
-    public static final String EXTENSION = "swarm.claudeflow.io/socket";
 
     public Kubeconfig(String name, String server, String caPem, String token, String namespace) {
         this(name, server, caPem, token, namespace, null);
@@ -54,7 +53,7 @@ public record Kubeconfig(String name, String server, String caPem, String token,
     private String extension() {
         return socket == null
                 ? ""
-                : "\n    extensions:\n    - name: " + EXTENSION + "\n      extension: {path: \""
+                : "\n    extensions:\n    - name: " + SocketExtension.NAME + "\n      extension: {path: \""
                         + socket.toString().replace("\\", "\\\\").replace("\"", "\\\"") + "\"}";
     }
 

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.local.process;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.NewSession;
+import io.claudeflow.swarm.kit.process.ProcessRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.operator.cluster;
 
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.cluster;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.mesh.memory.RedisUsers;
 import io.claudeflow.swarm.operator.cluster.adapter.volumes.UnsavedVolumes;
@@ -9,7 +10,6 @@ import io.claudeflow.swarm.operator.cluster.resources.MemoryKeys;
 import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -2,12 +2,12 @@ package io.claudeflow.swarm.operator.cluster;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.HiveMindSpec;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.cluster.resources.HivemindObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.cluster.resources.RaftBootstrap;
 import io.claudeflow.swarm.operator.cluster.resources.RaftVoters;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

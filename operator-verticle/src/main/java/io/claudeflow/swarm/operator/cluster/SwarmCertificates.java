@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.operator.cluster;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.cluster.certificate.AuthoritySource;
 import io.claudeflow.swarm.operator.cluster.certificate.Issuance;
 import io.claudeflow.swarm.operator.cluster.certificate.IssuedCertificate;
 import io.claudeflow.swarm.operator.cluster.resources.PodCertificate;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

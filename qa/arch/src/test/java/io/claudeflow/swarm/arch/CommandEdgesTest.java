@@ -34,7 +34,7 @@ class CommandEdgesTest {
             new Allowed("image/.*", "(?!agent).*(Verticle|Main)|operator.shared.identity.Images",
                     "each image starts its service"),
             new Allowed("up/.*",
-                    "operator.(cluster.MemorySecrets|shared.identity.Labels|cluster.adapter.monitoring.BundledMonitoring)",
+                    "operator.(cluster.MemorySecrets|cluster.adapter.monitoring.BundledMonitoring)",
                     "a local swarm renews the memory's Secrets as the operator makes them, and gives its Prometheus the operator's rules"),
             new Allowed("monitoring/.*", "operator.cluster.adapter.monitoring.*",
                     "it prints the same rules and dashboards that the operator installs"),
@@ -43,11 +43,7 @@ class CommandEdgesTest {
             new Allowed("decision/Recount.java", "hivemind.decision.*",
                     "a recount uses the hive-mind's own voting rules"),
             new Allowed("llm/.*", "operator.shared.(spec.LanguageModels|identity.ClusterNames)",
-                    "it names the Secret of a key, and recognises the gateway's new settings, as the operator does"),
-            new Allowed("task/client/Clusters.java", "operator.shared.identity.Labels",
-                    "it chooses among several clusters by the same label as the operator"),
-            new Allowed("task/client/Tasks.java", "operator.mesh.delivery.Deliveries",
-                    "a manual run of a schedule delivers to the branch of the scheduled runs"));
+                    "it names the Secret of a key, and recognises the gateway's new settings, as the operator does"));
 
     /** Reads sources, because the use of a constant leaves no dependency in a class file. */
     private static List<Use> uses() throws IOException {

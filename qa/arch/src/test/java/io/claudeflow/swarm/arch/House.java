@@ -41,6 +41,9 @@ final class House {
             new Module("libs/documents", "documents", Set.of("kit", "workspace"), 30),
             new Module("libs/sandbox", "sandbox", Set.of("kit", "workspace"), 15),
             new Module("libs/forges", "forges", Set.of("kit"), 20),
+            new Module("libs/swarm-client", "client", Set.of("api", "kit", "mesh", "taskjson", "workspace"), 50),
+            new Module("libs/jobs", "jobs",
+                    Set.of("api", "kit", "mesh", "taskjson", "workspace", "documents", "forges", "client"), 15),
             new Module("hivemind-service", "hivemind", Set.of("kit", "mesh", "taskjson"), 60),
             new Module("memory-gateway", "memory", Set.of("kit", "mesh"), 30),
             new Module("model-gateway", "gateway", Set.of("kit", "mesh"), 20),
@@ -55,7 +58,7 @@ final class House {
             new Module("swarm-cli", "cli",
                     Set.of("api", "kit", "mesh", "hivemind", "memory", "gateway", "neural", "autoscaler", "agent",
                             "operator",
-                            "local", "taskjson", "workspace", "documents", "sandbox", "forges"),
+                            "local", "taskjson", "workspace", "documents", "sandbox", "forges", "client", "jobs"),
                     50),
             new Module("benchmarks", "benchmarks",
                     Set.of("kit", "mesh", "hivemind", "memory", "neural", "autoscaler", "documents", "workspace"), 8));

@@ -70,7 +70,7 @@ class VendorHomesTest {
                 new Home(List.of("io.javaoperatorsdk.."), List.of("..operator..", "..swarm.api.."),
                         "only the operator reconciles"),
                 new Home(List.of("io.fabric8.."), List.of("..kit.kube", "..swarm.api..", "..operator..",
-                        "..swarm.local..", "..swarm.cli.."), "hive-mind and agents have no Kubernetes client"),
+                        "..swarm.local..", "..swarm.cli..", "..swarm.client.kube"), "hive-mind and agents have no Kubernetes client"),
                 new Home(List.of("io.modelcontextprotocol.."), List.of("..gateway.adapter.mcp", "..cli.mcp"),
                         "a tool is the same in every revision of the protocol"),
                 new Home(List.of("dev.cel.."), List.of("..swarm.local..", "..hivemind.adapter.cel.."),

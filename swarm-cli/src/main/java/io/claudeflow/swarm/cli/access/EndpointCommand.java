@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli.access;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.service.Endpoints;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.service.Endpoints;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

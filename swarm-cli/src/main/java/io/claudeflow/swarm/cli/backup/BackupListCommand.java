@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.backup;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.terminal.Age;
 import io.claudeflow.swarm.cli.terminal.Columns;
+import io.claudeflow.swarm.client.caller.Age;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

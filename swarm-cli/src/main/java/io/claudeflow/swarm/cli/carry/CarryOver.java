@@ -1,17 +1,17 @@
 package io.claudeflow.swarm.cli.carry;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelList;
 import io.claudeflow.swarm.cli.llm.ModelRollout;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.task.client.Clusters;
-import io.claudeflow.swarm.cli.task.client.TaskPaths;
-import io.claudeflow.swarm.cli.task.correction.CorrectionStore;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Clusters;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TaskPaths;
+import io.claudeflow.swarm.jobs.corrections.CorrectionStore;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public record CarryOver(KubeApi api, KubeObject from, KubeObject to, Terminal te
                         && agent.number("status.running", 0) > 0);
         var counts = new LinkedHashMap<String, Integer>();
         counts.put("corrected item", corrections(ready));
-        try (var source = ServiceOptions.memory(api, old); var target = ServiceOptions.memory(api, ready)) {
+        try (var source = Services.memory(api, old); var target = Services.memory(api, ready)) {
             var copy = new MemoryCopy(source, target, terminal);
             counts.put("kept answer", copy.generated(ItemSettings.REUSE_NAMESPACE));
             counts.put("finding", copy.findings(source.knowledge(), target.knowledge()));
@@ -100,11 +100,11 @@ public record CarryOver(KubeApi api, KubeObject from, KubeObject to, Terminal te
     /** The tables of the earlier cluster can still be corrected, so each job looks for new corrections. */
     private int corrections(KubeObject ready) throws InterruptedException {
         var now = Instant.now();
-        try (var source = ServiceOptions.memory(api, from)) {
+        try (var source = Services.memory(api, from)) {
             var earlier = new CorrectionStore(source, api.person())
                     .since(hasCorrectionsUntil(to));
             if (!earlier.isEmpty()) {
-                try (var target = ServiceOptions.memory(api, ready)) {
+                try (var target = Services.memory(api, ready)) {
                     new CorrectionStore(target, api.person()).add(earlier);
                 }
                 mark(CORRECTIONS, now);

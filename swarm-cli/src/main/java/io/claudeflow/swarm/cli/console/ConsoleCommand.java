@@ -2,7 +2,8 @@ package io.claudeflow.swarm.cli.console;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.task.Services;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,7 +38,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         try (var api = where.api(context)) {
             var cluster = where.cluster(api);
 
-            var link = new ConsoleServer(new SwarmConnection(api, cluster, ServiceOptions::openAtLeader),
+            var link = new ConsoleServer(new SwarmConnection(api, cluster, Services::openAtLeader),
                     next -> terminal.say("A browser has signed in. The link for another one is " + next)).listen(port)
                     .await();
             terminal.say("The console of " + cluster.name() + " runs until you press Ctrl-C. This link works once:");

@@ -2,8 +2,9 @@ package io.claudeflow.swarm.cli.console;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.up.AutoStart;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.task.Services;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.Callable;
@@ -44,7 +45,7 @@ public final class ProxyCommand implements Callable<Integer> {
             if (local.isPresent()) {
                 local.get().awaitReady(api, where.cluster(api));
             }
-            var proxy = new ProxyServer(new SwarmConnection(api, where.cluster(api), ServiceOptions::openAtLeader));
+            var proxy = new ProxyServer(new SwarmConnection(api, where.cluster(api), Services::openAtLeader));
             context.terminal()
                     .line("export SWARM_URL=" + proxy.listen(port).await() + " SWARM_TOKEN=" + proxy.secret());
             if (untilEof) {

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.console;
 
-import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
-import io.claudeflow.swarm.cli.service.Endpoints;
-import io.claudeflow.swarm.cli.service.Route;
-import io.claudeflow.swarm.cli.service.Tokens;
+import io.claudeflow.swarm.client.http.PercentEncoding;
+import io.claudeflow.swarm.client.service.Endpoints;
+import io.claudeflow.swarm.client.service.Route;
+import io.claudeflow.swarm.client.service.Tokens;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.replica.RecentLookup;
 import io.claudeflow.swarm.kit.replica.ReplicaClient;

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.service.HivemindClient;
-import io.claudeflow.swarm.cli.service.ServiceClient;
-import io.claudeflow.swarm.cli.task.client.TaskPaths;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.service.HivemindClient;
+import io.claudeflow.swarm.client.service.ServiceClient;
+import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;

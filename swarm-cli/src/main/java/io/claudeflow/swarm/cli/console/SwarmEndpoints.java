@@ -1,16 +1,16 @@
 package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.decision.Decisions;
 import io.claudeflow.swarm.cli.decision.Explanation;
 import io.claudeflow.swarm.cli.decision.Recount;
 import io.claudeflow.swarm.cli.graph.AgentGraph;
 import io.claudeflow.swarm.cli.llm.UsageReport;
-import io.claudeflow.swarm.cli.service.Endpoints;
-import io.claudeflow.swarm.cli.service.MemoryClient;
+import io.claudeflow.swarm.client.http.PercentEncoding;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.service.Endpoints;
+import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.correction.Answers;
-import io.claudeflow.swarm.cli.task.correction.Edit;
 import io.claudeflow.swarm.cli.task.table.CellInput;
 import io.claudeflow.swarm.cli.task.table.ItemResults;
 import io.claudeflow.swarm.documents.table.JsonCells;
 import io.claudeflow.swarm.documents.table.JsonCells.Cell;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.documents.table.ValueSource;
+import io.claudeflow.swarm.jobs.corrections.Answers;
+import io.claudeflow.swarm.jobs.corrections.Edit;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;

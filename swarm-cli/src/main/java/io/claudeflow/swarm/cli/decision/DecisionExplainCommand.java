@@ -1,10 +1,11 @@
 package io.claudeflow.swarm.cli.decision;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.concurrent.Callable;
@@ -30,7 +31,7 @@ public final class DecisionExplainCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
             var task = task(api);
-            try (var hivemind = task == null ? where.hivemind(context) : ServiceOptions.hivemind(api, task.swarm())) {
+            try (var hivemind = task == null ? where.hivemind(context) : Services.hivemind(api, task.swarm())) {
                 var path = Decisions.path(task == null ? id : task.uid());
                 var ballots = hivemind.get(path + "/ballots");
                 Explanation.reasons(hivemind.get(path), ballots).forEach(context.terminal()::line);

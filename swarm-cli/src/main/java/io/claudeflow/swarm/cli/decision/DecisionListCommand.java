@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.decision;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.terminal.Columns;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.kube.KubeApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

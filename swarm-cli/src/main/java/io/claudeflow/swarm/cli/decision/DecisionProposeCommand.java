@@ -3,7 +3,7 @@ package io.claudeflow.swarm.cli.decision;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.client.caller.ExitCode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

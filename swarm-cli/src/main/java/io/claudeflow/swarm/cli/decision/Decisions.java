@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.decision;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.service.HivemindClient;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.service.HivemindClient;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

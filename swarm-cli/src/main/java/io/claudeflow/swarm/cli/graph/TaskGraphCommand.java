@@ -1,16 +1,16 @@
 package io.claudeflow.swarm.cli.graph;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.Clusters;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TaskStatus;
-import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.patch.Candidate;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Clusters;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TaskStatus;
+import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -56,7 +56,7 @@ public final class TaskGraphCommand implements Callable<Integer> {
     /** Only the hive-mind knows the candidates. */
     private Graph graph(KubeApi api, KubeObject resource) throws InterruptedException {
         if (TaskStatus.ofResource(resource).hasCandidates()) {
-            try (var ledger = ServiceOptions.ledger(api,
+            try (var ledger = Services.ledger(api,
                     new NamedTask(resource.name(), resource, new Clusters(api, resource.namespace()).of(resource)))) {
                 return TaskGraph.ofVote(resource, Candidate.all(ledger.read()));
             } catch (SwarmException e) {

@@ -1,10 +1,9 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.task.table.TableFile;
-import io.claudeflow.swarm.cli.terminal.Questions;
+import io.claudeflow.swarm.client.caller.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -54,9 +53,8 @@ public final class ExtractCommand implements Callable<Integer> {
             }
             var limits = input.limits(runner, terminal);
             boolean oneTask = input.items().cut(limits).size() == 1;
-            var questions = new Questions(terminal);
             int count = input.items().count();
-            if (count > MAX_ITEMS_WITHOUT_QUESTION && !yes && questions.possible()) {
+            if (count > MAX_ITEMS_WITHOUT_QUESTION && !yes && terminal.canAsk()) {
                 // After Ctrl-C, a sample would pay again for items that the first task is working on.
                 var unfinished = oneTask ? Optional.<String>empty() : TableJob.unfinished(context, runner, input);
                 var running = unfinished.isPresent()
@@ -71,7 +69,7 @@ public final class ExtractCommand implements Callable<Integer> {
                         : runSample(runner, oneTask
                                 ? input.firstTask(limits)
                                 : input.question().withItems(input.items().sample(SAMPLE_ITEMS, limits)), count);
-                if (!questions.confirm("Go on with all " + count + " items?")) {
+                if (!terminal.confirm("Go on with all " + count + " items?")) {
                     terminal.say(
                             "No file was written. " + running.map(task -> "To stop the task: swarm task cancel " + task)
                                     .orElse("The answers of the sample are kept."));

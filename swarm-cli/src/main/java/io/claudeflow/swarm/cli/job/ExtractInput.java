@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.input.Uploader;
 import io.claudeflow.swarm.cli.task.submit.Submission;
-import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Progress;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -74,7 +74,7 @@ public final class ExtractInput implements Closeable {
             return new TableItems.Limits(job.itemsPerTask, 2 * SMALL_BYTES);
         }
         var swarm = runner.connect(question.request());
-        try (var api = swarm.api(); var memory = ServiceOptions.memory(api, swarm.cluster())) {
+        try (var api = swarm.api(); var memory = Services.memory(api, swarm.cluster())) {
             var space = new Uploader(memory, swarm.cluster(), terminal).space();
             if (bytes > space.maxUploadBytes() && items instanceof DocumentItems && memory.fileSpace().isEmpty()) {
                 requireRoomForAll(bytes, swarm.cluster());

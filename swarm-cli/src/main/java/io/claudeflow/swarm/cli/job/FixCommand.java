@@ -1,12 +1,11 @@
 package io.claudeflow.swarm.cli.job;
 
-import static io.claudeflow.swarm.cli.process.Usage.require;
+import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.patch.IgnoredFolder;
 import io.claudeflow.swarm.cli.task.submit.Submission;
-import io.claudeflow.swarm.cli.terminal.Questions;
+import io.claudeflow.swarm.client.caller.ExitCode;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -52,8 +51,7 @@ public final class FixCommand implements Callable<Integer> {
                     "git ignores this folder, so the task gets " + root + ", and runs the check in " + folder.quoted());
             request.vote.check = folder.entering(job.check);
         });
-        var questions = new Questions(terminal);
-        request.vote.stopIfMissing = questions.possible();
+        request.vote.stopIfMissing = terminal.canAsk();
         var submission = new Submission(request, inRoot);
         try (var runner = options.runner(context)) {
             if (options.dryRun) {
@@ -66,7 +64,7 @@ public final class FixCommand implements Callable<Integer> {
                     .with("--apply", apply);
             runner.jobs().hint(task -> options.waitCommand(task, ending, context));
             var ended = runner.run(submission, options.waitTimeout);
-            if (ended.status().stoppedAsMissing() && questions
+            if (ended.status().stoppedAsMissing() && terminal
                     .confirm(
                             "The check may fail only because something is hidden or missing. Call the models anyway?")) {
                 request.vote.stopIfMissing = false;

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.job;
 
-import static io.claudeflow.swarm.cli.process.Usage.require;
+import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.submit.MaxCost;
 import io.claudeflow.swarm.cli.task.submit.TaskRequest;
+import io.claudeflow.swarm.client.task.TaskFolder;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;

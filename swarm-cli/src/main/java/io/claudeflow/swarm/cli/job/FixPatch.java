@@ -1,23 +1,22 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.ProcessEnd;
-import io.claudeflow.swarm.cli.task.client.Jobs;
-import io.claudeflow.swarm.cli.task.client.TaskFolder;
-import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.patch.Distrust;
 import io.claudeflow.swarm.cli.task.patch.TaskChanges;
 import io.claudeflow.swarm.cli.task.patch.VerdictLines;
 import io.claudeflow.swarm.cli.task.patch.WorkingTree;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
 import io.claudeflow.swarm.cli.terminal.Paint;
-import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.cli.terminal.Questions;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.ProcessEnd;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Jobs;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TaskFolder;
+import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.workspace.files.Changes;
@@ -100,7 +99,7 @@ public record FixPatch(CommandContext context, @Nullable Path root, boolean appl
 
     private Delivery deliver(JobRunner.Ended ended, Distrust distrust) throws InterruptedException {
         try (var api = KubeApi.open(ended.target());
-                var memory = ServiceOptions.memory(api, ended.task().swarm());
+                var memory = Services.memory(api, ended.task().swarm());
                 var stored = new TaskChanges(memory)) {
             var changes = stored.read(ended.task(), null);
             var saved = Files.createTempFile("swarm-" + ended.task().name() + "-", ".patch");
@@ -175,7 +174,7 @@ public record FixPatch(CommandContext context, @Nullable Path root, boolean appl
     private boolean confirm(Path saved) {
         var terminal = context.terminal();
         try (var _ = ProcessEnd.onSignal(() -> terminal.say("\n" + SAVED + saved))) {
-            return new Questions(terminal).confirm("Apply this patch?");
+            return terminal.confirm("Apply this patch?");
         }
     }
 

@@ -1,14 +1,14 @@
 package io.claudeflow.swarm.cli.job;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.local.KubeTarget;
-import io.claudeflow.swarm.cli.task.client.FollowedJobs;
-import io.claudeflow.swarm.cli.task.client.TaskEnd;
-import io.claudeflow.swarm.cli.task.client.TaskPaths;
-import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.submit.MaxCost;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.client.task.FollowedJobs;
+import io.claudeflow.swarm.client.task.TaskEnd;
+import io.claudeflow.swarm.client.task.TaskPaths;
+import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.carry.CarryOver;
 import io.claudeflow.swarm.cli.llm.ModelArguments;
 import io.claudeflow.swarm.cli.llm.ModelList;
@@ -8,11 +7,12 @@ import io.claudeflow.swarm.cli.llm.ModelOffers;
 import io.claudeflow.swarm.cli.llm.ModelSelection;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.llm.WantedModel;
-import io.claudeflow.swarm.cli.local.KubeTarget;
-import io.claudeflow.swarm.cli.local.SwarmSelection;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.client.Clusters;
 import io.claudeflow.swarm.cli.up.AutoStart;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.client.target.SwarmSelection;
+import io.claudeflow.swarm.client.task.Clusters;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;

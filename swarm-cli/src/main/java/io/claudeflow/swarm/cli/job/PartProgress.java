@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.client.Pace;
-import io.claudeflow.swarm.cli.task.client.TaskView;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Pace;
+import io.claudeflow.swarm.client.task.TaskView;
 import io.claudeflow.swarm.kit.time.AwakeClock;
 import java.time.Duration;
 import java.util.List;

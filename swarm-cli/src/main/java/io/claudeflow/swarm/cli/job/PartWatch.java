@@ -2,11 +2,11 @@ package io.claudeflow.swarm.cli.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.TaskPaths;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.KubeWatch;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.TaskPaths;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

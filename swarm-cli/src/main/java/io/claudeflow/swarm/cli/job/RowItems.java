@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.Scratch;
 import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.cli.task.table.ItemOptions;
+import io.claudeflow.swarm.client.caller.Scratch;
 import io.claudeflow.swarm.documents.table.InputBatches;
 import io.claudeflow.swarm.documents.table.InputTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;

@@ -3,24 +3,25 @@ package io.claudeflow.swarm.cli.job;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.task.TaskRetry;
-import io.claudeflow.swarm.cli.task.client.FollowedJobs;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.TaskPaths;
-import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.submit.MaxCost;
 import io.claudeflow.swarm.cli.task.submit.ScriptFile;
 import io.claudeflow.swarm.cli.task.table.TableFile;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.FollowedJobs;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.TaskPaths;
+import io.claudeflow.swarm.client.task.Templates;
+import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
@@ -120,7 +121,7 @@ public final class TaskRetryCommand implements Callable<Integer> {
                 }
             }
             if (task.resource() == null) {
-                try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
+                try (var hivemind = Services.hivemind(api, task.swarm())) {
                     retry.send(hivemind, task);
                 }
                 context.terminal()

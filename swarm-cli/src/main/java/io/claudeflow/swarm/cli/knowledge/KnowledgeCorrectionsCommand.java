@@ -4,12 +4,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.correction.Answers;
-import io.claudeflow.swarm.cli.task.correction.Correction;
-import io.claudeflow.swarm.cli.task.correction.CorrectionStore;
 import io.claudeflow.swarm.cli.terminal.Columns;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.jobs.corrections.Answers;
+import io.claudeflow.swarm.jobs.corrections.Correction;
+import io.claudeflow.swarm.jobs.corrections.CorrectionStore;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class KnowledgeCorrectionsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context);
-                var memory = ServiceOptions.memory(api, where.cluster(api))) {
+                var memory = Services.memory(api, where.cluster(api))) {
             var stored = new CorrectionStore(memory, api.person()).read();
             var entries = stored.contents()
                     .stream()

@@ -2,10 +2,11 @@ package io.claudeflow.swarm.cli.knowledge;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.task.correction.Correction;
-import io.claudeflow.swarm.cli.task.correction.CorrectionStore;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.jobs.corrections.Correction;
+import io.claudeflow.swarm.jobs.corrections.CorrectionStore;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ public abstract sealed class KnowledgeReviewCommand implements Callable<Integer>
         Usage.require(ids.stream().allMatch(Correction::isId),
                 "a correction is retracted without a reason; give only ids");
         try (var api = where.api(context);
-                var memory = ServiceOptions.memory(api, where.cluster(api))) {
+                var memory = Services.memory(api, where.cluster(api))) {
             var retracted = new CorrectionStore(memory, api.person()).retract(ids);
             ids.stream().filter(retracted::contains).forEach(one -> context.terminal().line(one + " is retracted"));
             ids.removeAll(retracted);

@@ -1,10 +1,11 @@
 package io.claudeflow.swarm.cli.llm;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.Collections;
@@ -63,7 +64,7 @@ public final class LlmCheckCommand implements Callable<Integer> {
         if (!ready.status().equals("True") && !ready.reason().equals("Invalid")) {
             return ExitCode.FAILED;
         }
-        try (var hivemind = ServiceOptions.hivemind(api, cluster)) {
+        try (var hivemind = Services.hivemind(api, cluster)) {
             boolean passed = true;
             for (var model : models.isEmpty() ? Collections.<@Nullable String>singletonList(null) : models) {
                 context.terminal().say("Calling " + Objects.requireNonNullElse(model, "the model") + "…");

@@ -4,7 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.pod.LlmSpec;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.client.caller.Usage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.llm;
 
 import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
-import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.client.caller.Usage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

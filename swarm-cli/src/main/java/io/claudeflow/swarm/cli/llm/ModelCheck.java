@@ -2,11 +2,11 @@ package io.claudeflow.swarm.cli.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.service.HivemindClient;
+import io.claudeflow.swarm.client.http.PercentEncoding;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.service.HivemindClient;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ public record ModelCheck(boolean passed, String message) {
     /** Asks the gateway what is wrong with a named model, which costs nothing. Empty: nothing was found. */
     static String problem(KubeApi api, KubeObject cluster, String name) throws InterruptedException {
         var address = new ClusterNames(cluster.namespace(), cluster.name()).modelGatewayApi();
-        try (var gateway = ServiceOptions.unlisted(api, cluster, "model gateway", address)) {
+        try (var gateway = Services.unlisted(api, cluster, "model gateway", address)) {
             return gateway.get(GatewayProtocol.NAMED_MODEL_CHECK + "?name=" + PercentEncoding.of(name))
                     .path("problem")
                     .asText();

@@ -2,9 +2,9 @@ package io.claudeflow.swarm.cli.llm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.pod.LlmSpec;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

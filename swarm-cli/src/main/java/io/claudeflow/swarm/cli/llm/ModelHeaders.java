@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.llm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.client.caller.Usage;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

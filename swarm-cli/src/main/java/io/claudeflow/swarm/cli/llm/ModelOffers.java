@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.llm;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.terminal.Questions;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.process.SearchPath;
@@ -20,8 +19,8 @@ public final class ModelOffers {
 
     /** Throws Invalid for a script, and if the person chooses nothing. */
     public static WantedModel ask(CommandContext context) {
-        var questions = new Questions(context.terminal());
-        if (!questions.possible()) {
+        var terminal = context.terminal();
+        if (!terminal.canAsk()) {
             throw missing();
         }
         var offers = of(context);
@@ -31,14 +30,14 @@ public final class ModelOffers {
             numbered.put(Integer.toString(numbered.size() + 1), offer);
             context.terminal().say("  " + numbered.size() + ". " + offer.label());
         }
-        var answer = questions.ask("Enter " + (offers.isEmpty() ? "" : "a number, or ") + "PROVIDER/MODEL ("
+        var answer = terminal.ask("Enter " + (offers.isEmpty() ? "" : "a number, or ") + "PROVIDER/MODEL ("
                 + String.join(", ", ModelChoice.PROVIDERS.keySet()) + "):").orElseThrow(ModelOffers::missing);
         var offer = numbered.get(answer);
         return offer == null
                 ? new WantedModel(answer)
                 : new WantedModel(
                         offer.provider()
-                                + questions.ask("Enter the name of the model:").orElseThrow(ModelOffers::missing),
+                                + terminal.ask("Enter the name of the model:").orElseThrow(ModelOffers::missing),
                         offer.endpoint(), offer.keyVariable());
     }
 

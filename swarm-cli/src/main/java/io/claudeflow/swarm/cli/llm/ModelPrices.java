@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.llm;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.Prices;

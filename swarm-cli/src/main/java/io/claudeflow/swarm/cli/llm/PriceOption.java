@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.mesh.llm.CostBasis;
 import java.math.BigDecimal;
 import java.util.List;

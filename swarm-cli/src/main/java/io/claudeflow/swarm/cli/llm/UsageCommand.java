@@ -3,7 +3,8 @@ package io.claudeflow.swarm.cli.llm;
 import io.claudeflow.swarm.cli.options.PersonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.task.Services;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,7 +42,7 @@ public final class UsageCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
             var cluster = where.cluster(api);
-            try (var hivemind = ServiceOptions.hivemind(api, cluster)) {
+            try (var hivemind = Services.hivemind(api, cluster)) {
                 var report = UsageReport.of(hivemind.get(UsageReport.path(by.of(api))), cluster, Instant.now());
                 if (output == Format.json) {
                     context.terminal().line(report.toPrettyString());

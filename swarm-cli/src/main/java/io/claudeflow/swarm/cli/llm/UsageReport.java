@@ -1,15 +1,15 @@
 package io.claudeflow.swarm.cli.llm;
 
-import static io.claudeflow.swarm.cli.terminal.Phrases.grouped;
+import static io.claudeflow.swarm.client.caller.Phrases.grouped;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.http.PercentEncoding;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.client.UsageCost;
 import io.claudeflow.swarm.cli.terminal.Columns;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.http.PercentEncoding;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.UsageCost;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import java.time.Instant;

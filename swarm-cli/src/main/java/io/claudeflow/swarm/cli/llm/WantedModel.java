@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.llm;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.Phrases;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

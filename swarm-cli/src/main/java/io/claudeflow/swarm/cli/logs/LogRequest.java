@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.logs;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

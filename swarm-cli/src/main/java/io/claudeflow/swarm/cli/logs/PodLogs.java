@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.logs;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.logs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.resource.ResourceWords;
 import io.claudeflow.swarm.cli.resource.Selection;
-import io.claudeflow.swarm.cli.service.Endpoints;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.service.Endpoints;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.logs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.service.HivemindClient;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.service.HivemindClient;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ final class StoredLogs implements TaskLog.Source, AutoCloseable {
         if (hivemind == null) {
             var named = task.get();
             path = named.path() + "/logs";
-            hivemind = ServiceOptions.hivemind(api, named.swarm());
+            hivemind = Services.hivemind(api, named.swarm());
         }
         return hivemind.get(path + KubeApi.query(query));
     }

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.logs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.client.RecordedData;
-import io.claudeflow.swarm.cli.task.client.TaskEnd;
-import io.claudeflow.swarm.cli.task.client.TaskPaths;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.RecordedData;
+import io.claudeflow.swarm.client.task.TaskEnd;
+import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;

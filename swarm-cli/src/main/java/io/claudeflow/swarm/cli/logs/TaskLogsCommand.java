@@ -2,10 +2,10 @@ package io.claudeflow.swarm.cli.logs;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.Tasks;
-import io.claudeflow.swarm.cli.task.client.Templates;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.Tasks;
+import io.claudeflow.swarm.client.task.Templates;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

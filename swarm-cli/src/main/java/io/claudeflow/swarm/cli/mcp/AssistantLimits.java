@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.mcp;
 
-import static io.claudeflow.swarm.cli.process.Usage.require;
+import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.input.PrivateOptions;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.mcp;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.TaskWait;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.task.TaskWait;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.mcp;
 
-import static io.claudeflow.swarm.cli.process.Usage.require;
+import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.job.ExtractDocuments;
@@ -10,11 +10,11 @@ import io.claudeflow.swarm.cli.job.FixPatch;
 import io.claudeflow.swarm.cli.job.JobReport;
 import io.claudeflow.swarm.cli.job.JobRunner;
 import io.claudeflow.swarm.cli.job.ModelOptions;
-import io.claudeflow.swarm.cli.local.SwarmSelection;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.task.table.TableFile;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.target.SwarmSelection;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import java.nio.file.Path;
 import java.util.List;

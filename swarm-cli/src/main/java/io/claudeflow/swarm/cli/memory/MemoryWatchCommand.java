@@ -2,9 +2,9 @@ package io.claudeflow.swarm.cli.memory;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.service.MemoryClient.Event;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.service.MemoryClient;
+import io.claudeflow.swarm.client.service.MemoryClient.Event;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.concurrent.Callable;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.http.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

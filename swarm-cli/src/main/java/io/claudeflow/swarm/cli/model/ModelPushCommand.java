@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli.model;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.service.NeuralClient;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.service.NeuralClient;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -2,9 +2,9 @@ package io.claudeflow.swarm.cli.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.yaml.Documents;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.options;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeApi;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

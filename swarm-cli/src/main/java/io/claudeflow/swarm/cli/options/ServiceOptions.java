@@ -1,31 +1,27 @@
 package io.claudeflow.swarm.cli.options;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.local.SwarmSelection;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.service.AutoscalerClient;
-import io.claudeflow.swarm.cli.service.Endpoints;
-import io.claudeflow.swarm.cli.service.HivemindClient;
-import io.claudeflow.swarm.cli.service.KnowledgeClient;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.service.NeuralClient;
-import io.claudeflow.swarm.cli.service.ServiceClient;
-import io.claudeflow.swarm.cli.service.Tokens;
-import io.claudeflow.swarm.cli.task.client.Clusters;
-import io.claudeflow.swarm.cli.task.client.LedgerTask;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TaskFinder;
-import io.claudeflow.swarm.cli.task.client.Templates;
-import java.time.Duration;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.service.AutoscalerClient;
+import io.claudeflow.swarm.client.service.HivemindClient;
+import io.claudeflow.swarm.client.service.KnowledgeClient;
+import io.claudeflow.swarm.client.service.MemoryClient;
+import io.claudeflow.swarm.client.service.NeuralClient;
+import io.claudeflow.swarm.client.service.ServiceClient;
+import io.claudeflow.swarm.client.target.SwarmSelection;
+import io.claudeflow.swarm.client.task.Clusters;
+import io.claudeflow.swarm.client.task.LedgerTask;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TaskFinder;
+import io.claudeflow.swarm.client.task.Templates;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that select a SwarmCluster, and clients for its HTTP APIs. */
 public final class ServiceOptions {
-    private static final Duration TOKEN = Duration.ofHours(1);
-
     @Mixin
     private NamespaceOptions where = new NamespaceOptions();
     @Option(names = "--cluster", paramLabel = "NAME", description = "The SwarmCluster to use. May be omitted if the namespace has only one.")
@@ -60,7 +56,7 @@ public final class ServiceOptions {
 
     private ServiceClient open(CommandContext context, String service, @Nullable String agent) {
         try (var api = api(context)) {
-            return open(api, cluster(api), service, agent);
+            return Services.open(api, cluster(api), service, agent);
         }
     }
 
@@ -86,7 +82,7 @@ public final class ServiceOptions {
     /** The task with that name or UID. Without --cluster, a SwarmTask's own cluster is used.  */
     public NamedTask named(KubeApi api, String name) throws InterruptedException {
         return new TaskFinder(api, where.of(api), (swarm, path) -> {
-            try (var hivemind = hivemind(api, swarm)) {
+            try (var hivemind = Services.hivemind(api, swarm)) {
                 return hivemind.get(path);
             }
         }).find(name, cluster);
@@ -101,50 +97,6 @@ public final class ServiceOptions {
 
     /** The task with that name or UID, with access to its conversations. */
     public LedgerTask task(KubeApi api, String name) throws InterruptedException {
-        return ledger(api, working(api, name));
-    }
-
-    public static LedgerTask ledger(KubeApi api, NamedTask task) {
-        return new LedgerTask(api, task, service -> open(api, task.swarm(), service, null));
-    }
-
-    /** Client of that SwarmCluster's hive-mind, with the token of a person. */
-    public static HivemindClient hivemind(KubeApi api, KubeObject of) {
-        return new HivemindClient(open(api, of, "hivemind", null));
-    }
-
-    /** Client of that SwarmCluster's shared memory, with the token of a person. */
-    public static MemoryClient memory(KubeApi api, KubeObject of) {
-        return new MemoryClient(open(api, of, "memory", null));
-    }
-
-    /**
-     * Client of a service that the status does not list, with the token of a person.
-     *
-     * @param address its host and port in the cluster
-     */
-    public static ServiceClient unlisted(KubeApi api, KubeObject of, String service, String address) {
-        var json = of.json().deepCopy();
-        var scheme = of.text("status.endpoints.hivemind").startsWith("https://") ? "https://" : "";
-        json.withObject("/status/endpoints").put(service, scheme + address);
-        return open(api, new KubeObject(json), service, null);
-    }
-
-    /** Client for a service of that SwarmCluster. */
-    static ServiceClient open(KubeApi api, KubeObject of, String service, @Nullable String agent) {
-        var token = new Tokens(api, of).mint(agent, TOKEN);
-        return new ServiceClient(service, new Endpoints(api).route(of, service), token, person(api, service, agent));
-    }
-
-    /** The same for reading events, which the hive-mind's leader has first. */
-    public static ServiceClient openAtLeader(KubeApi api, KubeObject of, String service, @Nullable String agent) {
-        var token = new Tokens(api, of).mint(agent, TOKEN);
-        return new ServiceClient(service, new Endpoints(api).routeToLeader(of, service), token,
-                person(api, service, agent));
-    }
-
-    /** Only the hive-mind records names. */
-    private static String person(KubeApi api, String service, @Nullable String agent) {
-        return agent == null && service.equals("hivemind") ? api.person() : "";
+        return Services.ledger(api, working(api, name));
     }
 }

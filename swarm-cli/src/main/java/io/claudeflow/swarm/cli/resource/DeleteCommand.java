@@ -1,14 +1,14 @@
 package io.claudeflow.swarm.cli.resource;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.adapter.kube.PagedList;
-import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.PagedList;
+import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -97,7 +97,7 @@ public final class DeleteCommand implements Callable<Integer> {
     }
 
     private List<Deletion> ofFiles(KubeApi api) {
-        var discovery = io.claudeflow.swarm.cli.adapter.kube.Discovery.of(api);
+        var discovery = io.claudeflow.swarm.client.kube.Discovery.of(api);
         var deletions = new ArrayList<Deletion>();
         for (var manifest : new ManifestReader(context::resolve).read(files).reversed()) {
             var type = discovery.byKind(manifest.apiVersion(), manifest.kind())

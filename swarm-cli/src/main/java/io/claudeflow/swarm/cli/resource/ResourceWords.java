@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.resource;
 
-import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.client.caller.Usage;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.resource;
 
-import io.claudeflow.swarm.cli.adapter.kube.Discovery;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.ResourceType;
+import io.claudeflow.swarm.client.kube.Discovery;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.ResourceType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

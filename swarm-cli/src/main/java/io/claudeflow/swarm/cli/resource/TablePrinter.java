@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.resource;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.ResourceType;
-import io.claudeflow.swarm.cli.adapter.kube.Table;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.ResourceType;
+import io.claudeflow.swarm.client.kube.Table;
 import java.util.ArrayList;
 import java.util.List;
 

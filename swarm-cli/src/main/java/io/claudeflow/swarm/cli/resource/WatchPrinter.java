@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.cli.resource;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
-import io.claudeflow.swarm.cli.adapter.kube.Table;
-import io.claudeflow.swarm.cli.adapter.yaml.Documents;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeWatch;
+import io.claudeflow.swarm.client.kube.Table;
+import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;
 import java.util.concurrent.ArrayBlockingQueue;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.status;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject.Condition;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.KubeObject.Condition;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,14 +1,15 @@
 package io.claudeflow.swarm.cli.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.http.Json;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.service.EventReader;
-import io.claudeflow.swarm.cli.service.HivemindClient;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.http.Json;
+import io.claudeflow.swarm.client.service.EventReader;
+import io.claudeflow.swarm.client.service.HivemindClient;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -76,7 +77,7 @@ public final class EventsCommand implements Callable<Integer> {
         while (true) {
             try (var api = where.api(context);
                     var hivemind = new HivemindClient(
-                            ServiceOptions.openAtLeader(api, where.cluster(api), "hivemind", agent))) {
+                            Services.openAtLeader(api, where.cluster(api), "hivemind", agent))) {
                 boolean complete = hivemind.events(query, stream);
                 if (context.terminal().closed() || complete && !follow) {
                     return ExitCode.OK;

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.status;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.task.history.History;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Clock;
@@ -30,7 +30,7 @@ public final class StatusCommand implements Callable<Integer> {
             context.terminal().line("API server " + api.address());
             var overview = read(api);
             var history = new History(overview.tasks(), false);
-            var warnings = history.ask(overview.clusters(), swarm -> ServiceOptions.hivemind(api, swarm), null);
+            var warnings = history.ask(overview.clusters(), swarm -> Services.hivemind(api, swarm), null);
             overview.print(context.terminal(), history.rowsWithWholeTables(), api::selection);
             warnings.forEach(warning -> context.terminal().say("swarm: " + warning));
             return ExitCode.OK;

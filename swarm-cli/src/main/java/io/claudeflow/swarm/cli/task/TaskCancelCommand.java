@@ -3,9 +3,10 @@ package io.claudeflow.swarm.cli.task;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.Tasks;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -33,7 +34,7 @@ public final class TaskCancelCommand implements Callable<Integer> {
                 var found = tasks.find(name).orElse(null);
                 if (found == null) {
                     var task = where.named(api, name);
-                    try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
+                    try (var hivemind = Services.hivemind(api, task.swarm())) {
                         var state = hivemind.post(task.path() + "/cancel", JsonNodeFactory.instance.objectNode());
                         context.terminal()
                                 .line(name + " is "

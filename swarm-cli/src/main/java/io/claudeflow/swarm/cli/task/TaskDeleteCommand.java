@@ -1,16 +1,16 @@
 package io.claudeflow.swarm.cli.task;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.status.Overview;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.TaskEnd;
-import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.TaskEnd;
+import io.claudeflow.swarm.client.task.Tasks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,13 +1,9 @@
 package io.claudeflow.swarm.cli.task;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.options.PersonOptions;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.Usage;
 import io.claudeflow.swarm.cli.resource.ListPrinter;
 import io.claudeflow.swarm.cli.resource.Output;
 import io.claudeflow.swarm.cli.resource.OutputConverter;
@@ -17,7 +13,11 @@ import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.task.history.History;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
 import io.claudeflow.swarm.cli.task.history.TaskTable;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.Services;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -93,7 +93,7 @@ public final class TaskListCommand implements Callable<Integer> {
         var history = new History(Overview.list(api, namespace, "swarmtasks",
                 selector == null ? Map.of() : Map.of("labelSelector", selector)), allNamespaces);
         var warnings = history.ask(selector == null ? Overview.list(api, namespace, "swarmclusters") : List.of(),
-                swarm -> ServiceOptions.hivemind(api, swarm), since);
+                swarm -> Services.hivemind(api, swarm), since);
         var rows = (output == Output.WIDE ? history.rows() : history.rowsWithWholeTables()).stream()
                 .filter(wanted)
                 .toList();

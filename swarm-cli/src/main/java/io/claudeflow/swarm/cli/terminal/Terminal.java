@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.terminal;
 
+import io.claudeflow.swarm.client.caller.Listener;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -10,12 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Standard output and standard error. Results go to {@code out}, messages to {@code err}. Any thread may write; each call writes whole
  * lines and flushes.
  */
-public final class Terminal {
+public final class Terminal implements Listener {
     /**
      * Set by the launcher if standard output is a terminal: {@code ROWS COLUMNS}, and a third word if the launcher has already printed a
      * first line.
@@ -89,6 +91,7 @@ public final class Terminal {
      * Shows lines until the next output. The terminal cuts them at the window's edge, and the cursor stays above them, so that they can be
      * erased completely even after the window was resized.
      */
+    @Override
     public synchronized void show(List<String> lines) {
         out.append(ERASE).append(CUT).append(String.join("\n", lines)).append(WRAP).append('\r');
         if (lines.size() > 1) {
@@ -99,6 +102,7 @@ public final class Terminal {
     }
 
     /** Erases the shown lines. */
+    @Override
     public synchronized void clear() {
         if (showing) {
             showing = false;
@@ -152,6 +156,7 @@ public final class Terminal {
     }
 
     /** Writes a message, which is not part of the result. */
+    @Override
     public synchronized void say(String text) {
         clear();
         out.flush();
@@ -160,6 +165,7 @@ public final class Terminal {
     }
 
     /** Writes a warning on one line. */
+    @Override
     public void warn(String text) {
         warn("swarm: warning: ", text);
     }
@@ -197,6 +203,30 @@ public final class Terminal {
     /** Whether standard output is a terminal on which lines can be redrawn. */
     public boolean interactive() {
         return interactive;
+    }
+
+    @Override
+    public boolean showsProgress() {
+        return interactive;
+    }
+
+    /** Only a terminal on both standard input and standard output is asked, so a script never waits for an answer. */
+    @Override
+    public boolean canAsk() {
+        var console = interactive ? System.console() : null;
+        return console != null && console.isTerminal();
+    }
+
+    @Override
+    public Optional<String> ask(String question) {
+        if (!canAsk()) {
+            return Optional.empty();
+        }
+        clear();
+        return Optional.ofNullable(System.console())
+                .map(console -> console.readLine("%s ", question))
+                .map(String::strip)
+                .filter(answer -> !answer.isEmpty());
     }
 
     /** Whether to use colours. */

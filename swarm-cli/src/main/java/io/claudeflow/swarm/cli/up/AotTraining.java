@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
-import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.http.Json;
+import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.cluster.ClusterConfig;
 import io.claudeflow.swarm.kit.cluster.ClusterConfig.Seeds;

@@ -1,23 +1,22 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.adapter.kube.Applier;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
-import io.claudeflow.swarm.cli.local.Clients;
-import io.claudeflow.swarm.cli.local.DataDirectory;
-import io.claudeflow.swarm.cli.local.KubeTarget;
-import io.claudeflow.swarm.cli.local.Lifetime;
-import io.claudeflow.swarm.cli.local.Processes;
-import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.ProcessEnd;
-import io.claudeflow.swarm.cli.terminal.Questions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.cli.up.live.Board;
 import io.claudeflow.swarm.cli.up.live.LiveDisplay;
 import io.claudeflow.swarm.cli.up.live.Readiness;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.ProcessEnd;
+import io.claudeflow.swarm.client.kube.Applier;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.target.Clients;
+import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.client.target.Lifetime;
+import io.claudeflow.swarm.client.target.Processes;
+import io.claudeflow.swarm.client.target.RunRecord;
+import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -114,7 +113,7 @@ public record AutoStart(CommandContext context, DataDirectory data) {
                 throw e;
             }
             // The lock is free during the question, so that no script waits for the answer.
-            if (!new Questions(context.terminal())
+            if (!context.terminal()
                     .confirm("swarm: " + e.getMessage() + ". Start it, and resume them?")) {
                 throw new SwarmException(ErrorCode.UNAVAILABLE,
                         e.getMessage()

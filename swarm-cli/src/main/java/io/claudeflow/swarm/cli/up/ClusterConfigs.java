@@ -1,18 +1,18 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.image.ImageTable;
 import io.claudeflow.swarm.cli.image.agent.LocalAgent;
-import io.claudeflow.swarm.cli.local.KubeTarget;
-import io.claudeflow.swarm.cli.local.Lifetime;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.client.target.Lifetime;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.local.LocalCluster;
 import io.claudeflow.swarm.local.LocalClusterConfig;
 import io.claudeflow.swarm.local.kubelet.KubeletConfig.JavaCommand;
 import io.claudeflow.swarm.local.process.SearchPath;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.cluster.MemorySecrets;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;

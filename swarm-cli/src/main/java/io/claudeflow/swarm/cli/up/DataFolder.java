@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.local.Clients;
-import io.claudeflow.swarm.cli.local.DataDirectory;
-import io.claudeflow.swarm.cli.local.Lifetime;
-import io.claudeflow.swarm.cli.local.RunRecord;
+import io.claudeflow.swarm.client.target.Clients;
+import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.target.Lifetime;
+import io.claudeflow.swarm.client.target.RunRecord;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.DiskReserve;

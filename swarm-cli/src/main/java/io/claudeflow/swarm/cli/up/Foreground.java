@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
-import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.terminal.Age;
+import io.claudeflow.swarm.client.caller.Age;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.yaml.Manifest;
+import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.local.Clients;
-import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.target.Clients;
+import io.claudeflow.swarm.client.target.DataDirectory;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.time.Duration;

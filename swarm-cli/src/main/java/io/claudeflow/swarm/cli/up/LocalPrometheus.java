@@ -1,16 +1,16 @@
 package io.claudeflow.swarm.cli.up;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.kube.Applier;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.yaml.Documents;
-import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
-import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.client.kube.Applier;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.yaml.Documents;
+import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.process.ProcessRecord;
 import io.claudeflow.swarm.local.process.ProcessGroup;
-import io.claudeflow.swarm.local.process.ProcessRecord;
 import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.operator.cluster.adapter.monitoring.BundledMonitoring;
 import java.io.IOException;

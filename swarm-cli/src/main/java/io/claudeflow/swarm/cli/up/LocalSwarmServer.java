@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.local.DataDirectory;
-import io.claudeflow.swarm.cli.local.KubeTarget;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.cli.up.live.Readiness;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.target.KubeTarget;
 import io.claudeflow.swarm.local.LocalCluster;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.local.DataDirectory;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.Interrupted;
 import io.claudeflow.swarm.cli.task.history.History;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.task.Interrupted;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,7 +110,7 @@ record OpenWork(KubeApi api) {
     /** Returns whether all have answered. */
     private boolean askLeaders(History history) throws InterruptedException {
         var led = clusters().stream().filter(cluster -> !cluster.text("status.mesh.leader").isEmpty()).toList();
-        return history.ask(led, cluster -> ServiceOptions.hivemind(api, cluster), null).isEmpty();
+        return history.ask(led, cluster -> Services.hivemind(api, cluster), null).isEmpty();
     }
 
     List<KubeObject> clusters() {

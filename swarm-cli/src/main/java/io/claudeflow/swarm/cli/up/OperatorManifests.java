@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.up;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
-import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
+import io.claudeflow.swarm.client.yaml.Manifest;
+import io.claudeflow.swarm.client.yaml.ManifestReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

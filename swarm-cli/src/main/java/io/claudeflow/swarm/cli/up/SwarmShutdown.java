@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.local.DataDirectory;
-import io.claudeflow.swarm.cli.local.Lifetime;
-import io.claudeflow.swarm.cli.local.Processes;
-import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.terminal.Age;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Age;
+import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.target.Lifetime;
+import io.claudeflow.swarm.client.target.Processes;
+import io.claudeflow.swarm.client.target.RunRecord;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;

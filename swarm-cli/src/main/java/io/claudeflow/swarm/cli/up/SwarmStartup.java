@@ -1,17 +1,17 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
-import io.claudeflow.swarm.cli.local.DataDirectory;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.terminal.Age;
 import io.claudeflow.swarm.cli.terminal.Paint;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.cli.up.live.Board;
 import io.claudeflow.swarm.cli.up.live.LiveDisplay;
 import io.claudeflow.swarm.cli.up.live.Readiness;
+import io.claudeflow.swarm.client.caller.Age;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.yaml.Manifest;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

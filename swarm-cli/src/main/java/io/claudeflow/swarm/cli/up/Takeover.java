@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.up;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
-import io.claudeflow.swarm.cli.local.Clients;
-import io.claudeflow.swarm.cli.local.KubeTarget;
-import io.claudeflow.swarm.cli.local.Lifetime;
-import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.target.Clients;
+import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.client.target.Lifetime;
+import io.claudeflow.swarm.client.target.RunRecord;
+import io.claudeflow.swarm.client.yaml.Manifest;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;

@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli.logs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.yaml.ManifestReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import java.time.Clock;
 import java.util.List;

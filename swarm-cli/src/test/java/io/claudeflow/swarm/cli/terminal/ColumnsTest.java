@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.terminal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.claudeflow.swarm.client.caller.Age;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

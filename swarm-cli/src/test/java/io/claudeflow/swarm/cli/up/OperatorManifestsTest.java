@@ -3,8 +3,8 @@ package io.claudeflow.swarm.cli.up;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.cli.adapter.yaml.Manifest;
-import io.claudeflow.swarm.cli.adapter.yaml.ManifestReader;
+import io.claudeflow.swarm.client.yaml.Manifest;
+import io.claudeflow.swarm.client.yaml.ManifestReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.cli.CapturedShell;
 import io.claudeflow.swarm.cli.image.ImageTable;
-import io.claudeflow.swarm.cli.local.RunRecord;
+import io.claudeflow.swarm.client.target.RunRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

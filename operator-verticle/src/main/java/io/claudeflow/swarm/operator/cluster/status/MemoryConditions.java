@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.cluster.status;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MemorySpec;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
@@ -9,7 +10,6 @@ import io.claudeflow.swarm.operator.cluster.rollout.OutdatedPods;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.pod.PodProblem;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;

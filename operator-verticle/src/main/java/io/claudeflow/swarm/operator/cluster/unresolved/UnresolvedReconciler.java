@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.operator.cluster.unresolved;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReadAfterWriteCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.reference.ClusterBinding;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;

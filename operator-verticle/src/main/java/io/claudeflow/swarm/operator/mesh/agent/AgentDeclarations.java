@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.operator.mesh.agent;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.operator.shared.identity.AgentKind;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;

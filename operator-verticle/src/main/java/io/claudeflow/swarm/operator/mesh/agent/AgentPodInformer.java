@@ -2,7 +2,7 @@ package io.claudeflow.swarm.operator.mesh.agent;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;

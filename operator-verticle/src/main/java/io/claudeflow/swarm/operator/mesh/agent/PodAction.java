@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.operator.mesh.agent;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.fabric8.kubernetes.api.model.Pod;
 import org.jspecify.annotations.Nullable;

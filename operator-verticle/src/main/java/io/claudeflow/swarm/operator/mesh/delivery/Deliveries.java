@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.delivery;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus;
@@ -8,7 +9,6 @@ import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.operator.mesh.feedback.FollowUpFeedback;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
@@ -39,14 +39,9 @@ import org.slf4j.LoggerFactory;
  * It keeps nothing that has to survive a restart. Any thread.
  */
 public final class Deliveries implements AutoCloseable {
-    public static final String BRANCH_PREFIX = "swarm/";
-    /** The annotation of the tasks that a schedule repeats on the same branch. */
-    public static final String RECURRING = "swarm.claudeflow.io/recurring";
 
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
     private static final int CALLS_PER_HOST = 8;
-    private static final int MAX_NAME_CHARS = 40;
-    private static final int HASH_DIGITS = 8;
     /** How long a server may be away. A mistyped host has to fail soon, whereas finished work is worth a longer wait. */
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(15);
@@ -104,18 +99,12 @@ public final class Deliveries implements AutoCloseable {
 
     public static String branch(SwarmTask task) {
         return Objects.requireNonNullElseGet(wanted(task).branch(),
-                () -> defaultBranch(task.getMetadata().getName(), task.ledgerUid()));
-    }
-
-    /** It follows from the ledger's UID, so a task that a backup has brought into another swarm finds its pull request again. */
-    public static String defaultBranch(String name, String ledgerUid) {
-        return BRANCH_PREFIX + name.substring(0, Math.min(MAX_NAME_CHARS, name.length())).replace('.', '-') + "-"
-                + Sha256.hex(ledgerUid).substring(0, HASH_DIGITS);
+                () -> DeliveryNames.defaultBranch(task.getMetadata().getName(), task.ledgerUid()));
     }
 
     /** Whether the swarm has opened that pull request on a branch of its own. */
     public static boolean isOwn(Reviews.Pull pull) {
-        return pull.own() && !pull.fromFork() && pull.branch().startsWith(BRANCH_PREFIX);
+        return pull.own() && !pull.fromFork() && pull.branch().startsWith(DeliveryNames.BRANCH_PREFIX);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.delivery;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.InputSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
@@ -273,7 +274,7 @@ final class Delivery {
     }
 
     private boolean isRecurring() {
-        return task.getMetadata().getAnnotations().containsKey(Deliveries.RECURRING);
+        return task.getMetadata().getAnnotations().containsKey(DeliveryNames.RECURRING);
     }
 
     private Deliveries.Outcome changedByPerson(Forge.@Nullable PullRequest earlier) {

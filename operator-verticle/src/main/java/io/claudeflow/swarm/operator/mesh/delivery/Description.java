@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.delivery;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.ProofStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
@@ -118,7 +119,7 @@ public final class Description {
     private static boolean closes(SwarmTask task, long issue) {
         boolean labelled = task.getMetadata().getAnnotations().containsKey(LABEL_EVENT)
                 || task.getSpec().continues() != null
-                        && Deliveries.branch(task).startsWith(Deliveries.BRANCH_PREFIX + "issue-" + issue + "-");
+                        && Deliveries.branch(task).startsWith(DeliveryNames.BRANCH_PREFIX + "issue-" + issue + "-");
         var proof = task.getStatus().proof();
         return doubt(task).isEmpty()
                 && (!labelled || proof != null && Proof.TESTS_FAIL_WITHOUT_FIX.equals(proof.reason()));

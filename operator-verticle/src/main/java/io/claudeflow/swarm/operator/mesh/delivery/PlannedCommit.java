@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.delivery;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.claudeflow.swarm.forges.BranchRule;
@@ -52,8 +53,8 @@ record PlannedCommit(String branch, String author, List<String> messages, Boolea
     }
 
     private String advice(BranchRule.Subject subject) {
-        var branches = branch.startsWith(Deliveries.BRANCH_PREFIX)
-                ? "the branches below " + Deliveries.BRANCH_PREFIX
+        var branches = branch.startsWith(DeliveryNames.BRANCH_PREFIX)
+                ? "the branches below " + DeliveryNames.BRANCH_PREFIX
                 : "that branch";
         return switch (subject) {
             case PUSH -> "let the token's user push to " + branches + " in the settings of the repository";
@@ -62,7 +63,7 @@ record PlannedCommit(String branch, String author, List<String> messages, Boolea
             case HISTORY -> "the branch cannot follow its base, so merge its pull request and delete it, or exempt "
                     + branches + " from one of these rules";
             case BRANCH_NAME -> "let that rule allow " + branch + ", as the swarm's branches begin with "
-                    + Deliveries.BRANCH_PREFIX;
+                    + DeliveryNames.BRANCH_PREFIX;
             case AUTHOR_NAME, AUTHOR_ADDRESS -> "the author is " + author
                     + ", so set spec.pullRequest.author or --author to one that it allows, as in 'Name <address>'";
             case MESSAGE -> "the message begins with '" + messages.getFirst()

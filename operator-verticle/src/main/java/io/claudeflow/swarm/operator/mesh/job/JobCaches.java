@@ -2,8 +2,8 @@ package io.claudeflow.swarm.operator.mesh.job;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.mesh.ledger.PodTerminations;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.operator.mesh.job;
 
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;

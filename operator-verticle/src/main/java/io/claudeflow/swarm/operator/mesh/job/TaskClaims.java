@@ -3,7 +3,7 @@ package io.claudeflow.swarm.operator.mesh.job;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.cluster.ExecutorSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.PersistentVolumeSpec;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.operator.mesh.schedule;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.kit.text.Sha256;
-import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.operator.mesh.template.TemplateRun;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -30,7 +30,7 @@ final class ScheduledRun {
 
     static TemplateRun of(SwarmTask template, String cluster, Instant due) {
         var run = new TemplateRun(template, cluster, name(template, due)).annotate(TemplateRun.DUE, due.toString());
-        return template.getSpec().pullRequest() == null ? run : run.annotate(Deliveries.RECURRING, "true");
+        return template.getSpec().pullRequest() == null ? run : run.annotate(DeliveryNames.RECURRING, "true");
     }
 
     /** When a run was due; empty for any other task. */

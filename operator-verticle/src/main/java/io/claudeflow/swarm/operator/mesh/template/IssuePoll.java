@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.operator.mesh.template;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
 import io.claudeflow.swarm.forges.Forge;
-import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.operator.mesh.delivery.Markdown;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -125,7 +125,7 @@ final class IssuePoll {
         if (!repository.hasRoomForARun()) {
             return false;
         }
-        if (forge.countOpenPullRequests(Deliveries.BRANCH_PREFIX)
+        if (forge.countOpenPullRequests(DeliveryNames.BRANCH_PREFIX)
                 + runs.stream().filter(run -> !Runs.phase(run).terminal()).count() >= maxOpen) {
             comment.write(List.of(), false,
                     "This issue waits, because the swarm has reached its limit of open pull requests here, which is "
@@ -170,7 +170,7 @@ final class IssuePoll {
         var pullRequest = run.spec()
                 .withObjectProperty("pullRequest")
                 .put("issue", issue.number())
-                .put("branch", Deliveries.BRANCH_PREFIX + "issue-" + issue.number() + "-" + event);
+                .put("branch", DeliveryNames.BRANCH_PREFIX + "issue-" + issue.number() + "-" + event);
         var title = Markdown.title(issue.title());
         pullRequest.putIfAbsent("title",
                 pullRequest.textNode("Issue " + issue.number() + (title.isEmpty() ? "" : ": " + title)));

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.template;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.forges.Reviews.Event;
@@ -206,9 +207,9 @@ final class ReviewPoll {
         if (branch.length() > MAX_BRANCH_CHARS) {
             return "the name of the branch has more than " + MAX_BRANCH_CHARS + " characters";
         }
-        if (!branch.startsWith(Deliveries.BRANCH_PREFIX)
+        if (!branch.startsWith(DeliveryNames.BRANCH_PREFIX)
                 && repository.settings.branches().stream().noneMatch(pattern -> matches(pattern, branch))) {
-            return "the branch is neither below `" + Deliveries.BRANCH_PREFIX
+            return "the branch is neither below `" + DeliveryNames.BRANCH_PREFIX
                     + "` nor allowed by `spec.repositories.branches` of the swarm's task";
         }
         return Deliveries.isProtected(reviews, pull)

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.template;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
@@ -44,7 +45,7 @@ public final class TemplateRun {
                 .removeFromLabels(RestoredTasks.SUSPENDED_LABEL)
                 .withOwnerReferences(Owner.controlledBy(template))
                 .build();
-        Stream.of(PersonName.ANNOTATION, Deliveries.RECURRING)
+        Stream.of(PersonName.ANNOTATION, DeliveryNames.RECURRING)
                 .filter(meta.getAnnotations()::containsKey)
                 .forEach(key -> annotate(key, meta.getAnnotations().getOrDefault(key, "")));
         spec = KubernetesClients.JSON.convertValue(template.getSpec(), ObjectNode.class)

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.operator.shared.pod;
 
-import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.operator.shared.reference;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.mesh.environment.Labels;
 
 /** The fields of a SwarmCluster that {@link ClusterResolution} needs. */
 public record ClusterIdentity(String namespace, String name, String uid, boolean ending, boolean fallback) {

@@ -2,9 +2,9 @@ package io.claudeflow.swarm.operator.shared.spec;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.NetworkSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.claudeflow.swarm.operator.shared.identity.MetricsPort;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.operator.shared.spec;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.NetworkSpec;
 import io.claudeflow.swarm.kit.outbound.Outbound;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;

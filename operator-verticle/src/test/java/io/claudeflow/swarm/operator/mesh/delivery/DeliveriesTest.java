@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -216,6 +217,6 @@ class DeliveriesTest extends DeliveryFixture {
         var restored = task("fix.v2", "pullRequest: {}", "ledgerUid: " + uidOf("fix.v2"));
         restored.getMetadata().setUid("another");
         assertEquals(branch, Deliveries.branch(restored));
-        assertTrue(Deliveries.defaultBranch("x".repeat(253), "uid").matches("swarm/x{40}-[0-9a-f]{8}"));
+        assertTrue(DeliveryNames.defaultBranch("x".repeat(253), "uid").matches("swarm/x{40}-[0-9a-f]{8}"));
     }
 }

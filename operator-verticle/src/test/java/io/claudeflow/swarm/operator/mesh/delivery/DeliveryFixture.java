@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.forges.contract.Clone;
 import io.claudeflow.swarm.forges.fake.FakeRepository;
@@ -186,7 +187,7 @@ abstract class DeliveryFixture {
 
     final SwarmTask scheduledRun(String name) {
         var run = task(name, "", "");
-        run.getMetadata().getAnnotations().put(Deliveries.RECURRING, "true");
+        run.getMetadata().getAnnotations().put(DeliveryNames.RECURRING, "true");
         return run;
     }
 }

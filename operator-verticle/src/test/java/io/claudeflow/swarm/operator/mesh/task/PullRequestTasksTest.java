@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
@@ -187,7 +188,7 @@ class PullRequestTasksTest extends ReconcilerFixture {
                 "phase: Completed")) {
             var round = runsAfter(Duration.ofMinutes(5), template).getLast();
             assertEquals(Deliveries.branch(template), Deliveries.branch(round));
-            assertTrue(round.getMetadata().getAnnotations().containsKey(Deliveries.RECURRING));
+            assertTrue(round.getMetadata().getAnnotations().containsKey(DeliveryNames.RECURRING));
             kept.add(TestTasks.setStatus(swarm, round, status).getMetadata().getName());
         }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesStatus;
@@ -102,14 +103,14 @@ class RepositoryRunsTest {
         var template = template(1, "", "");
         template.getMetadata().setLabels(Map.of("team", "shop", RestoredTasks.SUSPENDED_LABEL, "true"));
         template.getMetadata()
-                .setAnnotations(Map.of(PersonName.ANNOTATION, "ann", Deliveries.RECURRING, "true", "note", "x"));
+                .setAnnotations(Map.of(PersonName.ANNOTATION, "ann", DeliveryNames.RECURRING, "true", "note", "x"));
 
         var run = repositories.sample(template);
 
         assertEquals(Map.of("team", "shop", RepositoriesSpec.TEMPLATE_LABEL, template.ledgerUid()),
                 run.getMetadata().getLabels());
         assertEquals(List.of("ann", "true", ""),
-                Stream.of(PersonName.ANNOTATION, Deliveries.RECURRING, "note")
+                Stream.of(PersonName.ANNOTATION, DeliveryNames.RECURRING, "note")
                         .map(key -> Runs.annotation(run, key))
                         .toList());
         assertEquals(List.of(), runs(template));

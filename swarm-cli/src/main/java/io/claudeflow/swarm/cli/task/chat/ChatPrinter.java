@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.task.chat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.client.LedgerTask;
-import io.claudeflow.swarm.cli.task.client.TokenUsage;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.task.LedgerTask;
+import io.claudeflow.swarm.client.task.TokenUsage;
 import io.claudeflow.swarm.taskjson.conversation.Transcript;
 import java.util.HashMap;
 import java.util.Map;

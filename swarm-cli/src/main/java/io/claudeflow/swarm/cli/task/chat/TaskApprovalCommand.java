@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.task.chat;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
+import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.concurrent.Callable;

@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli.task.chat;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.RecordedData;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.task.RecordedData;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import java.time.Duration;
 import java.util.concurrent.Callable;

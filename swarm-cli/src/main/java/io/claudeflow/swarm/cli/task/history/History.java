@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.task.history;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.service.EventReader;
-import io.claudeflow.swarm.cli.service.HivemindClient;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.service.EventReader;
+import io.claudeflow.swarm.client.service.HivemindClient;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -1,14 +1,14 @@
 package io.claudeflow.swarm.cli.task.history;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.client.Duplicates;
-import io.claudeflow.swarm.cli.task.client.Interrupted;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.TaskStatus;
 import io.claudeflow.swarm.cli.task.patch.Distrust;
 import io.claudeflow.swarm.cli.task.patch.EarlierVerdicts;
 import io.claudeflow.swarm.cli.terminal.Line;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Duplicates;
+import io.claudeflow.swarm.client.task.Interrupted;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import java.util.ArrayList;

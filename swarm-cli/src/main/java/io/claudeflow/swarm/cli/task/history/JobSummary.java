@@ -1,15 +1,15 @@
 package io.claudeflow.swarm.cli.task.history;
 
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.adapter.kube.PagedList;
-import io.claudeflow.swarm.cli.task.client.JobSource;
-import io.claudeflow.swarm.cli.task.client.Jobs;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.TaskFolder;
-import io.claudeflow.swarm.cli.task.client.TokenUsage;
-import io.claudeflow.swarm.cli.task.client.UsageCost;
 import io.claudeflow.swarm.cli.terminal.Line;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.PagedList;
+import io.claudeflow.swarm.client.task.JobSource;
+import io.claudeflow.swarm.client.task.Jobs;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.TaskFolder;
+import io.claudeflow.swarm.client.task.TokenUsage;
+import io.claudeflow.swarm.client.task.UsageCost;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import java.util.List;
 import java.util.Locale;

@@ -2,10 +2,10 @@ package io.claudeflow.swarm.cli.task.input;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.client.Jobs;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.service.MemoryClient;
+import io.claudeflow.swarm.client.task.Jobs;
 import java.util.List;
 import java.util.stream.Stream;
 

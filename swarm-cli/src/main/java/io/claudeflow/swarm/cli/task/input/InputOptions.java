@@ -1,15 +1,15 @@
 package io.claudeflow.swarm.cli.task.input;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.local.KubeTarget;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Progress;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.workspace.borrow.Borrowing;
@@ -65,7 +65,7 @@ public final class InputOptions {
                 + inputs.remarks());
         // Each of many items would pay for joining the uploads.
         var groups = UploadGroups.of(inputs.archive(), hasItems(spec) ? 1 : MAX_INPUTS - spec.path("inputs").size());
-        try (var memory = ServiceOptions.memory(api, cluster)) {
+        try (var memory = Services.memory(api, cluster)) {
             for (var name : new Uploader(memory, cluster, terminal).upload(groups)) {
                 spec.withArrayProperty("inputs").addObject().put("upload", name);
             }

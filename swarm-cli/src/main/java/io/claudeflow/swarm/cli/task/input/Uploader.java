@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.task.input;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Progress;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.http.Json;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;

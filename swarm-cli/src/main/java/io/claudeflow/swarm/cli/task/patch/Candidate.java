@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.task.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.claudeflow.swarm.cli.task.client.LedgerTask;
+import io.claudeflow.swarm.client.task.LedgerTask;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.taskjson.conversation.Entry;

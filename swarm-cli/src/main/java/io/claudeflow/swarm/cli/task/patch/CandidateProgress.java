@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.task.patch;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.task.client.LedgerTask;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TaskStatus;
-import io.claudeflow.swarm.cli.task.client.TaskView;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.LedgerTask;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TaskStatus;
+import io.claudeflow.swarm.client.task.TaskView;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.CauseLines;
 import java.time.Duration;
@@ -64,7 +64,7 @@ public final class CandidateProgress implements AutoCloseable {
     private void poll() {
         try {
             while (!closed) {
-                try (var ledger = ServiceOptions.ledger(api, task.get())) {
+                try (var ledger = Services.ledger(api, task.get())) {
                     while (!closed) {
                         show(ledger.read(), false);
                         Thread.sleep(POLL_INTERVAL);

@@ -1,14 +1,13 @@
 package io.claudeflow.swarm.cli.task.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.terminal.Paint;
-import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.cli.terminal.Questions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
@@ -42,7 +41,7 @@ public record Distrust(List<String> reasons) {
     public static Distrust ofEnded(KubeApi api, KubeObject ended, NamedTask.Lookup lookup) throws InterruptedException {
         return ofEnded(ended, () -> {
             var task = new NamedTask(ended.name(), ended, lookup.get().swarm());
-            try (var memory = ServiceOptions.memory(api, task.swarm());
+            try (var memory = Services.memory(api, task.swarm());
                     var changes = new TaskChanges(memory)) {
                 return withoutVerdict(ended, changes.read(task, null));
             }
@@ -107,7 +106,7 @@ public record Distrust(List<String> reasons) {
     /** Prints the reasons, and asks the person at the terminal. Returns false for a script. */
     public boolean isOverruled(Terminal terminal) {
         explain(terminal);
-        return new Questions(terminal).confirm("Apply it all the same?");
+        return terminal.confirm("Apply it all the same?");
     }
 
     /**

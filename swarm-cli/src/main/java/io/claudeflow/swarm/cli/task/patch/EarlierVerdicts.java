@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.task.patch;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

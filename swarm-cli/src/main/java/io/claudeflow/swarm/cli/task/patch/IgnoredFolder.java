@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.task.patch;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.workspace.input.UserRepository;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.task.patch;
 
-import io.claudeflow.swarm.cli.process.Scratch;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.client.ArtifactDownload;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
+import io.claudeflow.swarm.client.caller.Scratch;
+import io.claudeflow.swarm.client.service.MemoryClient;
+import io.claudeflow.swarm.client.task.ArtifactDownload;
+import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.artifact.ArtifactMerge;

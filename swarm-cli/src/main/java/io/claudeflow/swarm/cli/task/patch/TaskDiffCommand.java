@@ -1,16 +1,17 @@
 package io.claudeflow.swarm.cli.task.patch;
 
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.task.client.Jobs;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TaskFolder;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.Jobs;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TaskFolder;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -77,7 +78,7 @@ public final class TaskDiffCommand implements Callable<Integer> {
             boolean fromRepository = resource != null && resource.json().at("/spec/inputs").findValue("git") != null;
             Usage.require(!apply || !fromRepository,
                     "--apply is for a task that has got this folder; in a clone of its repository, pipe the patch to git apply");
-            try (var memory = ServiceOptions.memory(api, task.swarm());
+            try (var memory = Services.memory(api, task.swarm());
                     var changes = new TaskChanges(memory)) {
                 var patch = changes.read(task, step);
                 if (apply) {
@@ -116,7 +117,7 @@ public final class TaskDiffCommand implements Callable<Integer> {
         }
         var distrust = resource == null ? Distrust.NONE : Distrust.of(resource);
         if (resource == null) {
-            try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
+            try (var hivemind = Services.hivemind(api, task.swarm())) {
                 var status = hivemind.get(task.path());
                 winner = status.at("/vote/winner").asText();
                 distrust = Distrust.ofVerdict(status.path("proof"));
@@ -152,7 +153,7 @@ public final class TaskDiffCommand implements Callable<Integer> {
         if (task.resource() != null) {
             return PullRequests.isUndelivered(task.resource()) ? "Completed" : task.resource().text("status.phase");
         }
-        try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
+        try (var hivemind = Services.hivemind(api, task.swarm())) {
             return hivemind.get(task.path()).path("phase").asText();
         }
     }

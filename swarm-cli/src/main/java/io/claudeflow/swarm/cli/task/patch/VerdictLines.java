@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import java.util.ArrayList;
 import java.util.List;

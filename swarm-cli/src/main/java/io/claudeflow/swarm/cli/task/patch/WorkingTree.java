@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.patch;
 
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.Folder;

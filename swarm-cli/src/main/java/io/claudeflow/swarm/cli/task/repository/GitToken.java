@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.task.repository;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.task.client.TokenSecrets;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.TokenSecrets;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.task.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.client.Tasks;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Tasks;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.repository;
 
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
-import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.documents.text.Encodings;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;

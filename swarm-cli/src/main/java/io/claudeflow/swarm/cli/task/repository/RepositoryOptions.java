@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.task.repository;
 
-import static io.claudeflow.swarm.cli.process.Usage.require;
+import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.workspace.input.InputFiles;
 import java.util.List;

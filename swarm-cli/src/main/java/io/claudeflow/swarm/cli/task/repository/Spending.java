@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.task.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.client.Templates;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.mesh.llm.Costs;
 import io.claudeflow.swarm.mesh.llm.DefaultBudget;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.repository;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.task.client.TokenSecrets;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.TokenSecrets;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.function.Supplier;
 

@@ -2,8 +2,9 @@ package io.claudeflow.swarm.cli.task.result;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.ArtifactDownload;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.task.ArtifactDownload;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
@@ -43,8 +44,9 @@ public final class TaskDownloadCommand implements Callable<Integer> {
                         "swarmtask/" + name + " has no spec.artifacts, so its files were not kept");
             }
             var folder = to == null ? Path.of(name) : to;
-            try (var memory = ServiceOptions.memory(api, task.swarm())) {
-                new ArtifactDownload(memory, context.terminal()).run(task, context.resolve(folder), folder);
+            try (var memory = Services.memory(api, task.swarm())) {
+                new ArtifactDownload(memory, context.terminal()).run(task, context.resolve(folder),
+                        file -> context.terminal().line(folder.resolve(file).toString().replaceAll("\\p{Cc}", "?")));
             } catch (IOException e) {
                 throw new SwarmException(ErrorCode.EXHAUSTED, "the download into " + folder + " has failed: "
                         + (e instanceof FileSystemException ? e : e.getMessage()), e);

@@ -1,19 +1,7 @@
 package io.claudeflow.swarm.cli.task.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.task.client.FollowedJobs;
-import io.claudeflow.swarm.cli.task.client.Jobs;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TaskEnd;
-import io.claudeflow.swarm.cli.task.client.TaskStatus;
-import io.claudeflow.swarm.cli.task.client.TaskView;
-import io.claudeflow.swarm.cli.task.client.TaskWait;
-import io.claudeflow.swarm.cli.task.client.Tasks;
-import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.patch.CandidateProgress;
 import io.claudeflow.swarm.cli.task.patch.Distrust;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
@@ -27,8 +15,21 @@ import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.cli.task.table.TableParts;
 import io.claudeflow.swarm.cli.task.table.TaskRuns;
 import io.claudeflow.swarm.cli.task.table.UnreadMarks;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.FollowedJobs;
+import io.claudeflow.swarm.client.task.Jobs;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TaskEnd;
+import io.claudeflow.swarm.client.task.TaskStatus;
+import io.claudeflow.swarm.client.task.TaskView;
+import io.claudeflow.swarm.client.task.TaskWait;
+import io.claudeflow.swarm.client.task.Tasks;
+import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.documents.table.CsvWriter;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -148,7 +149,7 @@ public final class TaskOutput {
             var wait = new TaskWait(api, terminal).brief(job).followedBy(jobs).observedBy(progress::observe);
             if (resource == null) {
                 var named = task.get();
-                ended = wait.await(named, () -> ServiceOptions.hivemind(api, named.swarm()), timeout);
+                ended = wait.await(named, () -> Services.hivemind(api, named.swarm()), timeout);
             } else {
                 ended = wait.await(resource.namespace(), resource.name(), timeout);
             }
@@ -344,7 +345,7 @@ public final class TaskOutput {
         var reason = "a part of it was not kept";
         var kept = HeadAndTail.name(shown);
         if (kept.isPresent()) {
-            try (var memory = ServiceOptions.memory(api, named.get().swarm())) {
+            try (var memory = Services.memory(api, named.get().swarm())) {
                 return new String(memory.get(AgentVariables.RESULTS + "/" + kept.get()), StandardCharsets.UTF_8);
             } catch (SwarmException e) {
                 reason = "it " + ResultFlaws.lost(String.valueOf(e.getMessage()));

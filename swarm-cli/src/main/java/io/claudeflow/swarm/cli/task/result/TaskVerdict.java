@@ -1,14 +1,14 @@
 package io.claudeflow.swarm.cli.task.result;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TaskStatus;
-import io.claudeflow.swarm.cli.task.client.TaskView;
 import io.claudeflow.swarm.cli.task.patch.Candidate;
 import io.claudeflow.swarm.cli.task.patch.CandidateProgress;
 import io.claudeflow.swarm.cli.task.patch.TaskChanges;
 import io.claudeflow.swarm.cli.task.patch.VerdictLines;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TaskStatus;
+import io.claudeflow.swarm.client.task.TaskView;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ record TaskVerdict(KubeApi api, String selection) {
     List<String> lines(NamedTask.Lookup task, TaskView ended, CandidateProgress progress)
             throws InterruptedException {
         var lines = new ArrayList<String>();
-        try (var ledger = ServiceOptions.ledger(api, task.get())) {
+        try (var ledger = Services.ledger(api, task.get())) {
             var state = ledger.read();
             progress.show(state, true);
             var latest = TaskStatus.ofHttp(state.task());
@@ -60,7 +60,7 @@ record TaskVerdict(KubeApi api, String selection) {
     }
 
     private String changedFiles(NamedTask task, String winner) throws IOException, InterruptedException {
-        try (var memory = ServiceOptions.memory(api, task.swarm());
+        try (var memory = Services.memory(api, task.swarm());
                 var changes = new TaskChanges(memory)) {
             var paths = changes.read(task, winner).paths();
             return "It has changed " + paths.stream().limit(LISTED_FILES).collect(Collectors.joining(", "))

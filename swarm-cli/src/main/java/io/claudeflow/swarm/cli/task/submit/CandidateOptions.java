@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.task.submit;
 
-import static io.claudeflow.swarm.cli.process.Usage.require;
+import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.workspace.input.InputFiles;
 import io.claudeflow.swarm.workspace.input.UserRepository;
 import java.util.List;

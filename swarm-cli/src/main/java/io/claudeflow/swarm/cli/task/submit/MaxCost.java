@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.task.submit;
 
-import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.client.caller.Usage;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;

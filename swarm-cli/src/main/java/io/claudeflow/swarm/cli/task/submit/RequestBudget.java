@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.submit;
 
 import io.claudeflow.swarm.cli.llm.ModelPrices;
-import io.claudeflow.swarm.cli.process.Usage;
+import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.mesh.llm.CostBasis;
 import io.claudeflow.swarm.mesh.llm.Costs;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;

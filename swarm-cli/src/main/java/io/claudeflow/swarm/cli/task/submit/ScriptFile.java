@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.task.submit;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;

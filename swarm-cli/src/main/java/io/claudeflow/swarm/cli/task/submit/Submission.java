@@ -3,21 +3,10 @@ package io.claudeflow.swarm.cli.task.submit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.llm.ModelList;
 import io.claudeflow.swarm.cli.llm.ModelPrices;
 import io.claudeflow.swarm.cli.llm.ModelSetting;
-import io.claudeflow.swarm.cli.local.KubeTarget;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.task.client.Clusters;
-import io.claudeflow.swarm.cli.task.client.FollowedJobs;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.RunningTwins;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.input.EarlierUploads;
 import io.claudeflow.swarm.cli.task.input.InputOptions;
 import io.claudeflow.swarm.cli.task.patch.EarlierVerdicts;
@@ -30,6 +19,17 @@ import io.claudeflow.swarm.cli.task.table.ItemOptions;
 import io.claudeflow.swarm.cli.task.table.RunContents;
 import io.claudeflow.swarm.cli.task.table.Sample;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.client.task.Clusters;
+import io.claudeflow.swarm.client.task.FollowedJobs;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.RunningTwins;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.llm.DefaultBudget;
@@ -270,7 +270,7 @@ public final class Submission {
                 : annotating.copy(original, request.draft(text), fields.put("clusterRef", swarm.name()));
         Supplier<KubeObject> withToken = () -> stored.map(found -> found.createTask(creation)).orElseGet(creation);
         var task = jobs == null ? withToken.get() : jobs.create(api, withToken);
-        RunContents.keepDigests(task, listed, () -> ServiceOptions.memory(api, swarm), terminal::warn);
+        RunContents.keepDigests(task, listed, () -> Services.memory(api, swarm), terminal::warn);
         Spending.of(task, swarm).ifPresent(terminal::say);
         var output = new TaskOutput(api, terminal, sample, request.items.outputFile(context));
         return new Submitted(swarm, task, !running.found(), output);
@@ -281,7 +281,7 @@ public final class Submission {
         var spec = original.json().withObject("/spec");
         var uploads = EarlierUploads.of(original, hasOwnInputs ? spec.deepCopy().without("inputs") : spec);
         if (!uploads.names().isEmpty()) {
-            try (var memory = ServiceOptions.memory(api, swarm)) {
+            try (var memory = Services.memory(api, swarm)) {
                 uploads.claimForCopy(memory);
             }
         }

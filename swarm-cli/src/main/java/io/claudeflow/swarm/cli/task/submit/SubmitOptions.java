@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.task.submit;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.local.KubeTarget;
-import io.claudeflow.swarm.cli.local.RunRecord;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.client.target.RunRecord;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,10 @@ package io.claudeflow.swarm.cli.task.submit;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.client.Tasks;
 import io.claudeflow.swarm.cli.task.input.Uploader;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
@@ -42,8 +43,8 @@ public final class TaskContinueCommand implements Callable<Integer> {
         try (var api = where.api(context)) {
             var task = where.working(api, name);
             var tasks = new Tasks(api, where.namespace(api));
-            try (var memory = ServiceOptions.memory(api, task.swarm());
-                    var ledger = ServiceOptions.ledger(api, task)) {
+            try (var memory = Services.memory(api, task.swarm());
+                    var ledger = Services.ledger(api, task)) {
                 return new TaskOutput(api, context.terminal()).submitted(task.swarm(),
                         new FollowUp(new Uploader(memory, task.swarm(), context.terminal())).submit(tasks, task, ledger,
                                 text),

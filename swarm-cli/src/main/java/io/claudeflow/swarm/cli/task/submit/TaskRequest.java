@@ -1,14 +1,14 @@
 package io.claudeflow.swarm.cli.task.submit;
 
-import static io.claudeflow.swarm.cli.process.Usage.require;
+import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
-import io.claudeflow.swarm.cli.task.client.TaskDraft;
 import io.claudeflow.swarm.cli.task.input.InputOptions;
 import io.claudeflow.swarm.cli.task.repository.RepositoryOptions;
 import io.claudeflow.swarm.cli.task.table.ItemOptions;
+import io.claudeflow.swarm.client.task.TaskDraft;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.math.BigDecimal;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.correction.Answers;
 import io.claudeflow.swarm.documents.source.DerivedColumns;
+import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.mesh.hivemind.ItemSources;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.correction.Correction;
+import io.claudeflow.swarm.jobs.corrections.Correction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Function;

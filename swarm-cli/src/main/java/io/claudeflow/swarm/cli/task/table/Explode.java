@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.task.table.AnswerPart.Key;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.documents.table.JsonCells;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.task.client.Duplicates;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.http.Json;
+import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.documents.table.InputTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -1,20 +1,20 @@
 package io.claudeflow.swarm.cli.task.table;
 
-import static io.claudeflow.swarm.cli.process.Usage.require;
+import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.task.client.Duplicates;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.task.input.Uploader;
-import io.claudeflow.swarm.cli.terminal.Phrases;
-import io.claudeflow.swarm.cli.terminal.Progress;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Progress;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Duplicates;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.documents.table.InputTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -212,7 +212,7 @@ public final class ItemOptions {
         if (items.data().isEmpty()) {
             return null;
         }
-        try (var memory = ServiceOptions.memory(api, swarm)) {
+        try (var memory = Services.memory(api, swarm)) {
             return new Uploader(memory, swarm, terminal).upload(items.data());
         } catch (SwarmException e) {
             if (items.documents() && items.data().size() == 1 && e.code().equals(Usage.UPLOAD_OVER_LIMIT)) {

@@ -2,10 +2,10 @@ package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.service.MemoryClient;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.TaskEnd;
+import io.claudeflow.swarm.client.service.MemoryClient;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.documents.book.StoreState;
 import io.claudeflow.swarm.documents.table.JsonCells;
 import io.claudeflow.swarm.documents.table.OutputTable;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.correction.Teacher;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.documents.learn.Outline;
+import io.claudeflow.swarm.jobs.corrections.Teacher;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

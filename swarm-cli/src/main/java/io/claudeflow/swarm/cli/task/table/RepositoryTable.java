@@ -1,14 +1,14 @@
 package io.claudeflow.swarm.cli.task.table;
 
-import static io.claudeflow.swarm.cli.terminal.Phrases.grouped;
+import static io.claudeflow.swarm.client.caller.Phrases.grouped;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.http.Json;
-import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.terminal.Columns;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.http.Json;
+import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.documents.table.CsvWriter;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import java.nio.charset.StandardCharsets;

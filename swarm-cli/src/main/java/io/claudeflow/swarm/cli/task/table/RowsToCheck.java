@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.documents.source.CheckWarning;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.documents.table.OutputTable.Lookup;

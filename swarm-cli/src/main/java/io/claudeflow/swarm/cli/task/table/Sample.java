@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.client.TaskStatus;
+import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.mesh.llm.Costs;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.task.table;
 
-import io.claudeflow.swarm.cli.service.MemoryClient;
+import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.task.client.Jobs;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.Jobs;
+import io.claudeflow.swarm.client.task.NamedTask;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a job expire once its table exists outside the swarm. A table that was only shown does not count. */

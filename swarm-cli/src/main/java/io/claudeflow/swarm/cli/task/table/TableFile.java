@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.task.table;
 
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.documents.book.StoreState;
 import io.claudeflow.swarm.documents.table.CellEdit;
 import io.claudeflow.swarm.documents.table.CsvWriter;

@@ -3,12 +3,12 @@ package io.claudeflow.swarm.cli.task.table;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TablePart;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -95,7 +95,7 @@ public final class TableParts {
 
     private void add(KubeApi api, NamedTask task, List<JsonNode> own, boolean needsContents)
             throws InterruptedException {
-        try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, task.swarm()))) {
+        try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
             var results = ItemResults.uncorrected(task, own, memory, terminal::warn);
             // The digests may follow from the task's inputs, which can give way to those of later tasks.
             if (file != null && file.isWorkbook()) {
@@ -155,7 +155,7 @@ public final class TableParts {
             runs.sortByItem();
         }
         var results = with(runs);
-        try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, first().swarm()))) {
+        try (var memory = new LazyMemory(() -> Services.memory(api, first().swarm()))) {
             TaskRuns.correct(api, first(), results, memory, file, terminal);
         }
         return results;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.table;
 
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.documents.book.Book;
 import io.claudeflow.swarm.documents.book.StoreState;
 import io.claudeflow.swarm.documents.table.OutputTable;

@@ -4,12 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.correction.Answers;
-import io.claudeflow.swarm.cli.task.correction.Edit;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.jobs.corrections.Answers;
+import io.claudeflow.swarm.jobs.corrections.Edit;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,7 @@ public final class TaskCorrectCommand implements Callable<Integer> {
                     : TaskRuns.runs(api, named, subtask == null ? Map.of() : Map.of("subtask", subtask));
             var task = TaskRuns.withSubmitter(api, named, runs);
             TaskCorrections.requireOwn(task, api.person());
-            try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, task.swarm()))) {
+            try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
                 var results = ofParts != null ? ofParts : ItemResults.uncorrected(task, runs, memory, terminal::warn);
                 var stored = TaskCorrections.store(task, results, edits(requests, runs), memory.get(), api.person(),
                         terminal::warn);

@@ -1,19 +1,20 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.adapter.yaml.Documents;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.ExitCode;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.TablePart;
-import io.claudeflow.swarm.cli.task.client.TaskStatus;
-import io.claudeflow.swarm.cli.task.client.Templates;
 import io.claudeflow.swarm.cli.task.patch.Candidate;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.TaskStatus;
+import io.claudeflow.swarm.client.task.Templates;
+import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.documents.table.CsvWriter;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -117,7 +118,7 @@ public final class TaskItemsCommand implements Callable<Integer> {
     }
 
     private void printCandidates(KubeApi api, NamedTask task) throws InterruptedException {
-        try (var ledger = ServiceOptions.ledger(api, task)) {
+        try (var ledger = Services.ledger(api, task)) {
             for (var candidate : Candidate.all(ledger.read())) {
                 context.terminal().say(candidate.line());
                 candidate.whyNotLine().ifPresent(context.terminal()::say);

@@ -2,15 +2,15 @@ package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.process.Usage;
-import io.claudeflow.swarm.cli.service.HivemindClient;
-import io.claudeflow.swarm.cli.task.client.Duplicates;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.client.Templates;
-import io.claudeflow.swarm.cli.terminal.Phrases;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.service.HivemindClient;
+import io.claudeflow.swarm.client.task.Duplicates;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.documents.table.CellEdit;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -34,7 +34,7 @@ public final class TaskRuns {
     public static ItemResults whole(KubeApi api, NamedTask named, List<JsonNode> runs, @Nullable TableFile file,
             Terminal terminal) throws InterruptedException {
         var task = withSubmitter(api, named, runs);
-        try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, task.swarm()))) {
+        try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
             var results = ItemResults.uncorrected(task, runs, memory, terminal::warn);
             if (file != null && file.isWorkbook()) {
                 WorkbookRuns.describe(task, runs, file);
@@ -100,7 +100,7 @@ public final class TaskRuns {
     static List<JsonNode> corrected(KubeApi api, NamedTask named, List<JsonNode> runs, Terminal terminal)
             throws InterruptedException {
         var task = withSubmitter(api, named, runs);
-        try (var memory = new LazyMemory(() -> ServiceOptions.memory(api, task.swarm()))) {
+        try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
             var corrections = TaskCorrections.read(task, runs, memory, terminal::warn);
             if (corrections.isEmpty()) {
                 return runs;
@@ -116,7 +116,7 @@ public final class TaskRuns {
         if (task.resource() != null || runs.stream().noneMatch(run -> run.has("item"))) {
             return task;
         }
-        try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
+        try (var hivemind = Services.hivemind(api, task.swarm())) {
             return task.withSubmitter(hivemind);
         }
     }
@@ -130,7 +130,7 @@ public final class TaskRuns {
     public static List<JsonNode> runs(KubeApi api, NamedTask task, Map<String, String> query)
             throws InterruptedException {
         var runs = new ArrayList<JsonNode>();
-        try (var hivemind = ServiceOptions.hivemind(api, task.swarm())) {
+        try (var hivemind = Services.hivemind(api, task.swarm())) {
             try {
                 hivemind.each(task.path() + "/items", query, "items", runs::add);
             } catch (SwarmException e) {

@@ -2,9 +2,9 @@ package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.task.client.NamedTask;
-import io.claudeflow.swarm.cli.task.correction.Answers;
+import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.documents.book.StoreState;
+import io.claudeflow.swarm.jobs.corrections.Answers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,9 +2,9 @@ package io.claudeflow.swarm.cli.up.live;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
 import io.claudeflow.swarm.cli.status.ConditionSeverity;
-import io.claudeflow.swarm.cli.terminal.Phrases;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import java.time.Instant;
 import java.util.List;
 

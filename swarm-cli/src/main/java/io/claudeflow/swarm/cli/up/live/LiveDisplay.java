@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.up.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.adapter.kube.KubeApi;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
-import io.claudeflow.swarm.cli.adapter.kube.KubeWatch;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.KubeWatch;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.cli.task.patch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.adapter.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.client.http.Json;
 import io.claudeflow.swarm.documents.sheet.CellValue;
 import io.claudeflow.swarm.documents.table.CsvWriter;
 import io.claudeflow.swarm.documents.table.OutputTable;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.adapter.http.Json;
+import io.claudeflow.swarm.client.http.Json;
 import io.claudeflow.swarm.documents.table.CsvWriter;
 import io.claudeflow.swarm.documents.table.OutputTable;
 import io.claudeflow.swarm.documents.table.OutputTable.Lookup;

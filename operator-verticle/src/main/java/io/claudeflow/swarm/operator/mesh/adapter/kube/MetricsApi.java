@@ -2,8 +2,8 @@ package io.claudeflow.swarm.operator.mesh.adapter.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
-import io.claudeflow.swarm.operator.shared.identity.Labels;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.URLEncoder;

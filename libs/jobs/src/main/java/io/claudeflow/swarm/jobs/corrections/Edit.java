@@ -1,0 +1,45 @@
+package io.claudeflow.swarm.jobs.corrections;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.documents.table.JsonCells;
+import io.claudeflow.swarm.documents.table.OutputTable;
+import java.util.List;
+
+/** What a person does to a value of a table. It covers all values inside that one. */
+public sealed interface Edit {
+    /** The item's position among the runs of its task, from 0. */
+    int run();
+
+    /** The JSON pointer of the value in the answer. */
+    String pointer();
+
+    record Correct(int run, String pointer, JsonNode value) implements Edit {}
+
+    record Confirm(int run, String pointer) implements Edit {}
+
+    /** Gives the value back to the model. */
+    record Undo(int run, String pointer) implements Edit {}
+
+    static Edit set(int run, String pointer, JsonCells.Cell value) {
+        return new Correct(run, pointer, Answers.of(value));
+    }
+
+    static Edit confirm(int run, String pointer) {
+        return new Confirm(run, pointer);
+    }
+
+    static Edit undo(int run, String pointer) {
+        return new Undo(run, pointer);
+    }
+
+    /** Confirms each value that the row shows. */
+    static List<Edit> confirmRow(OutputTable table, int row) {
+        var origin = table.origin(row);
+        return table.paths()
+                .values()
+                .stream()
+                .flatMap(path -> origin.pointerOf(path).stream())
+                .map(pointer -> confirm(origin.run(), pointer))
+                .toList();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.claudeflow.swarm.kit.process;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+package io.claudeflow.swarm.client.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.client.http.PercentEncoding;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Client of the autoscaler's HTTP API. */
+public record AutoscalerClient(ServiceClient service) implements AutoCloseable {
+    /** @param at null: the last one */
+    public JsonNode decision(@Nullable String at) throws InterruptedException {
+        return service.get("/v1/decision" + (at == null ? "" : "?at=" + PercentEncoding.of(at)));
+    }
+
+    public String trace() throws InterruptedException {
+        return new String(service.send("GET", "/v1/trace", Map.of(), new byte[0]).body(), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void close() {
+        service.close();
+    }
+}

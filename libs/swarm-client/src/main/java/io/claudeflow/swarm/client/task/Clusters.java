@@ -1,0 +1,77 @@
+package io.claudeflow.swarm.client.task;
+
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.environment.Labels;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Selects a SwarmCluster of one namespace. */
+public final class Clusters {
+    private final KubeApi api;
+    private final String namespace;
+
+    public Clusters(KubeApi api, String namespace) {
+        this.api = api;
+        this.namespace = namespace;
+    }
+
+    /** The named cluster, or the only one; otherwise throws an exception that says what to do. */
+    public KubeObject choose(@Nullable String wanted) {
+        return choose(list(), wanted);
+    }
+
+    /** The cluster that has taken a SwarmTask, or else the one that would. After a restore its {@code spec.clusterRef} may name another. */
+    public KubeObject of(KubeObject task) {
+        var clusters = list();
+        var named = task.text("spec.clusterRef");
+        return clusters.stream()
+                .filter(cluster -> cluster.uid().equals(task.text("status.clusterUid")))
+                .findFirst()
+                .orElseGet(() -> choose(clusters, named.isEmpty() ? null : named));
+    }
+
+    /** The fallback cluster that gives way to this one, if there is one. */
+    public Optional<KubeObject> replacedBy(KubeObject cluster) {
+        return isFallback(cluster)
+                ? Optional.empty()
+                : list().stream()
+                        .filter(other -> isFallback(other) && other.text("metadata.deletionTimestamp").isEmpty())
+                        .findFirst();
+    }
+
+    private static boolean isFallback(KubeObject cluster) {
+        return "true".equals(cluster.map("metadata.labels").get(Labels.FALLBACK));
+    }
+
+    private List<KubeObject> list() {
+        return api.list(TaskPaths.clusters(namespace));
+    }
+
+    private KubeObject choose(List<KubeObject> clusters, @Nullable String wanted) {
+        var names = clusters.stream().map(KubeObject::name).collect(Collectors.joining(", "));
+        if (wanted != null) {
+            return clusters.stream()
+                    .filter(cluster -> cluster.name().equals(wanted))
+                    .findFirst()
+                    .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND, "namespace " + namespace
+                            + " has no SwarmCluster '" + wanted + "'" + (names.isEmpty() ? "" : "; it has " + names)));
+        }
+        if (clusters.isEmpty()) {
+            throw new SwarmException(ErrorCode.NOT_FOUND, "namespace " + namespace
+                    + " has no SwarmCluster; apply one first: swarm apply -f examples/hivemind-cluster.yaml");
+        }
+        var preferred = clusters.stream().filter(cluster -> !isFallback(cluster)).toList();
+        if (preferred.size() == 1) {
+            return preferred.getFirst();
+        }
+        Usage.require(clusters.size() <= 1, "namespace " + namespace + " has several SwarmClusters (" + names
+                + "); say which one with --cluster");
+        return clusters.getFirst();
+    }
+}

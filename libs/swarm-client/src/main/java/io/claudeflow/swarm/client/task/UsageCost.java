@@ -1,0 +1,66 @@
+package io.claudeflow.swarm.client.task;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.mesh.llm.CostBasis;
+import io.claudeflow.swarm.mesh.llm.Costs;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cost in the usage of a task or a swarm.
+ *
+ * @param model empty for the sum of all models
+ * @param amount null: a call had no price
+ */
+public record UsageCost(String model, @Nullable BigDecimal amount, CostBasis basis, List<UsageCost> models) {
+    public static UsageCost of(JsonNode usage) {
+        var basis = usage.path("costBasis");
+        return new UsageCost(usage.path("model").asText(),
+                usage.path("cost").isNumber() ? usage.path("cost").decimalValue() : null,
+                new CostBasis(basis.path("currency").textValue(), basis.path("pricesOf").textValue(),
+                        basis.path("estimatedTokens").asBoolean()),
+                usage.path("models").valueStream().map(UsageCost::of).toList());
+    }
+
+    /** Such as "about $0.25", for a cell of a table. */
+    public Optional<String> brief() {
+        return Optional.ofNullable(amount).map(known -> Costs.approximate(known, basis));
+    }
+
+    /** Such as "about $0.25, estimated from the prices of 2026-08-21". It is empty if no call had a price. */
+    public Optional<String> sum() {
+        return describe("");
+    }
+
+    /** The same, with the cost of each model if there are several. */
+    public Optional<String> byModel() {
+        return describe(models.size() < 2
+                ? ""
+                : models.stream()
+                        .map(one -> one.model.replaceAll("\\p{Cc}", " ") + ": "
+                                + (one.amount == null ? "no price" : Costs.amount(one.amount, one.basis.currency())))
+                        .collect(Collectors.joining(", ", " (", ")")));
+    }
+
+    private Optional<String> describe(String details) {
+        if (amount != null) {
+            return Optional.of(Costs.approximate(amount, basis) + details + Costs.estimateClause(basis));
+        }
+        // Costs in different currencies cannot be added, so only those in the latest one count.
+        var priced = models.stream().filter(one -> one.amount != null).toList();
+        return priced.stream()
+                .filter(one -> Objects.equals(one.basis.currency(), priced.getLast().basis.currency()))
+                .reduce(UsageCost::plus)
+                .map(part -> "at least " + Costs.amount(Objects.requireNonNull(part.amount), part.basis.currency())
+                        + details + Costs.estimateClause(part.basis));
+    }
+
+    /** Both need an amount, in the same currency. */
+    public UsageCost plus(UsageCost other) {
+        return new UsageCost("", Objects.requireNonNull(amount).add(other.amount), basis.plus(other.basis), List.of());
+    }
+}

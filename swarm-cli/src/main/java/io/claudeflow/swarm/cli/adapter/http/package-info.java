@@ -1,5 +1,0 @@
-/** A minimal HTTP client for a few requests: loading a complete one would take longer than the requests. Blocking; any thread. */
-@NullMarked
-package io.claudeflow.swarm.cli.adapter.http;
-
-import org.jspecify.annotations.NullMarked;
