@@ -8,6 +8,7 @@ import io.claudeflow.swarm.workspace.files.Git;
 import io.claudeflow.swarm.workspace.secret.BorrowedSecrets;
 import io.claudeflow.swarm.workspace.secret.FileSecrets;
 import io.claudeflow.swarm.workspace.secret.HistorySecrets;
+import io.claudeflow.swarm.workspace.secret.SearchedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the secrets in the files that one run can read, before any command or model gets these files. Used on the run's virtual thread. */
 public final class StepSecrets {
     private static final int MAX_CACHED = 16;
+    private static final int MAX_SETTINGS_BYTES = 1 << 20;
     /** The steps of a task have the same inputs and the same history, which are therefore searched once. */
     private static final LinkedHashMap<List<Object>, Found> CACHE = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -49,7 +51,8 @@ public final class StepSecrets {
     /** @param ownPath the file that only this step's item has; null: the step has all inputs of its task */
     void searchInputs(Map<String, FileVersion> files, @Nullable String ownPath) throws IOException {
         inputs = files;
-        var shared = ownPath == null ? files : new TreeMap<>(files);
+        var shared = new TreeMap<>(files);
+        shared.entrySet().removeIf(file -> !masksOutput && isData(file.getKey(), file.getValue()));
         var own = ownPath == null ? null : shared.remove(ownPath);
         if (!shared.isEmpty()) {
             addCached(shared.size(), () -> new FileSecrets().search(shared));
@@ -61,6 +64,12 @@ public final class StepSecrets {
                 output.warn(ownPath + " has credentials, and the model got " + SecretMask.STARS + " in their place");
             }
         }
+    }
+
+    /** A script often gets large JSON or XML files as data. Searching them would delay every such script by seconds. */
+    private static boolean isData(String path, FileVersion file) {
+        return file.size() > MAX_SETTINGS_BYTES
+                && SearchedFile.of(path).filter(SearchedFile.CREDENTIALS::equals).isEmpty();
     }
 
     /** The user may change these files while the task runs, so each step searches them. */
