@@ -20,6 +20,7 @@
     <module>libs/task-json</module>
     <module>libs/workspace</module>
     <module>libs/documents</module>
+    <module>libs/tables</module>
     <module>libs/sandbox</module>
     <module>libs/forges</module>
     <module>libs/swarm-client</module>
@@ -147,6 +148,7 @@
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>jobs</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-benchmarks</artifactId><version>${project.version}</version></dependency>
 

@@ -12,6 +12,7 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>documents</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>tables</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-client</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -48,7 +48,7 @@ class VendorHomesTest {
                         List.of("..documents.convert.."),
                         "a parser that fails must not take an agent with it"),
                 new Home(List.of("org.apache.poi.."),
-                        List.of("..documents.convert", "..documents.sheet", "..documents.xlsx"),
+                        List.of("..documents.convert", "..documents.sheet", "..tables.xlsx"),
                         "workbooks are read and written in one place"),
                 new Home(List.of("org.bouncycastle.."), List.of("..kit.pki"), "certificates are made in one place"),
                 new Home(List.of("io.micrometer..", "io.prometheus.."), List.of("..kit.metrics"),

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.documents.xlsx.Value;
+import io.claudeflow.swarm.tables.xlsx.Value;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

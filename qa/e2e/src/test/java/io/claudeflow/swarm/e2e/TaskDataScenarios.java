@@ -3,7 +3,7 @@ package io.claudeflow.swarm.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.claudeflow.swarm.documents.xlsx.Value;
+import io.claudeflow.swarm.tables.xlsx.Value;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.e2e;
 
-import io.claudeflow.swarm.documents.table.OutputTable;
-import io.claudeflow.swarm.documents.xlsx.Grid;
-import io.claudeflow.swarm.documents.xlsx.Value;
-import io.claudeflow.swarm.documents.xlsx.XlsxFile;
+import io.claudeflow.swarm.tables.table.OutputTable;
+import io.claudeflow.swarm.tables.xlsx.Grid;
+import io.claudeflow.swarm.tables.xlsx.Value;
+import io.claudeflow.swarm.tables.xlsx.XlsxFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.autoscale;
 
 import io.claudeflow.swarm.autoscaler.simulation.Trace;
-import io.claudeflow.swarm.documents.table.CsvTable;
-import io.claudeflow.swarm.documents.table.Dates;
+import io.claudeflow.swarm.tables.table.CsvTable;
+import io.claudeflow.swarm.tables.table.Dates;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

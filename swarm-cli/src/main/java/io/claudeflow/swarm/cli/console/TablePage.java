@@ -2,9 +2,9 @@ package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.documents.table.OutputTable;
-import io.claudeflow.swarm.documents.table.OutputTable.Lookup;
-import io.claudeflow.swarm.documents.table.ValueSource;
+import io.claudeflow.swarm.tables.table.OutputTable;
+import io.claudeflow.swarm.tables.table.OutputTable.Lookup;
+import io.claudeflow.swarm.tables.table.ValueSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

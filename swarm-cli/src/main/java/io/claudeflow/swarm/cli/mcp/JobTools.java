@@ -15,7 +15,7 @@ import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.target.SwarmSelection;
-import io.claudeflow.swarm.documents.table.OutputTable;
+import io.claudeflow.swarm.tables.table.OutputTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,11 +2,11 @@ package io.claudeflow.swarm.cli.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.documents.table.CsvOptions;
-import io.claudeflow.swarm.documents.table.CsvTable;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.table.CsvOptions;
+import io.claudeflow.swarm.tables.table.CsvTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

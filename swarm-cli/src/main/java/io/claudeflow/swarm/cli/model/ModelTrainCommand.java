@@ -8,7 +8,7 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.service.NeuralClient;
-import io.claudeflow.swarm.documents.table.CsvTable;
+import io.claudeflow.swarm.tables.table.CsvTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

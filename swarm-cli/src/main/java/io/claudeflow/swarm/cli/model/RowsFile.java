@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.documents.table.CsvTable;
+import io.claudeflow.swarm.tables.table.CsvTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

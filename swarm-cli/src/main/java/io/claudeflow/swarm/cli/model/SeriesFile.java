@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.documents.table.CsvTable;
-import io.claudeflow.swarm.documents.table.Dates;
+import io.claudeflow.swarm.tables.table.CsvTable;
+import io.claudeflow.swarm.tables.table.Dates;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.model;
 
-import io.claudeflow.swarm.documents.table.Dates;
+import io.claudeflow.swarm.tables.table.Dates;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.DayOfWeek;

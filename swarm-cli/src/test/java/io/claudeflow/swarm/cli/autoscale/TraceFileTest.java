@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.autoscaler.simulation.Trace;
-import io.claudeflow.swarm.documents.table.CsvOptions;
-import io.claudeflow.swarm.documents.table.CsvTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.table.CsvOptions;
+import io.claudeflow.swarm.tables.table.CsvTable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.documents.table.CsvOptions;
-import io.claudeflow.swarm.documents.table.CsvTable;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.table.CsvOptions;
+import io.claudeflow.swarm.tables.table.CsvTable;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.jobs.corrections;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.claudeflow.swarm.documents.table.CellEdit;
+import io.claudeflow.swarm.tables.table.CellEdit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

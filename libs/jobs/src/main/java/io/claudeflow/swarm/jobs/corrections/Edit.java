@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.jobs.corrections;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.documents.table.JsonCells;
-import io.claudeflow.swarm.documents.table.OutputTable;
+import io.claudeflow.swarm.tables.table.JsonCells;
+import io.claudeflow.swarm.tables.table.OutputTable;
 import java.util.List;
 
 /** What a person does to a value of a table. It covers all values inside that one. */

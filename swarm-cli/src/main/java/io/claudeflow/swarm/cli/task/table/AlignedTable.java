@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.task.table;
 
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
-import io.claudeflow.swarm.documents.table.OutputTable;
+import io.claudeflow.swarm.tables.table.OutputTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

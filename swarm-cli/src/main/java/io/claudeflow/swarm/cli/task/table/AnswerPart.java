@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.table;
 
-import io.claudeflow.swarm.documents.table.JsonCells;
-import io.claudeflow.swarm.documents.table.JsonCells.Cell;
+import io.claudeflow.swarm.tables.table.JsonCells;
+import io.claudeflow.swarm.tables.table.JsonCells.Cell;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;

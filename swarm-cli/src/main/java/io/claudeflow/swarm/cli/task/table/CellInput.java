@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.claudeflow.swarm.documents.table.JsonCells.Cell;
 import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.table.JsonCells.Cell;
 import java.util.List;
 import java.util.Locale;
 

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.http.Json;
-import io.claudeflow.swarm.documents.table.InputTable;
+import io.claudeflow.swarm.tables.table.InputTable;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;

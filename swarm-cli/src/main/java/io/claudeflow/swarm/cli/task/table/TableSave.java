@@ -2,12 +2,12 @@ package io.claudeflow.swarm.cli.task.table;
 
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Phrases;
-import io.claudeflow.swarm.documents.book.Book;
-import io.claudeflow.swarm.documents.book.StoreState;
-import io.claudeflow.swarm.documents.table.OutputTable;
-import io.claudeflow.swarm.documents.table.TableFormat;
-import io.claudeflow.swarm.documents.table.WorkbookDrafts;
-import io.claudeflow.swarm.documents.xlsx.NotUpdatableException;
+import io.claudeflow.swarm.tables.book.Book;
+import io.claudeflow.swarm.tables.book.StoreState;
+import io.claudeflow.swarm.tables.table.OutputTable;
+import io.claudeflow.swarm.tables.table.TableFormat;
+import io.claudeflow.swarm.tables.table.WorkbookDrafts;
+import io.claudeflow.swarm.tables.xlsx.NotUpdatableException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.task.table;
 
-import io.claudeflow.swarm.documents.table.OutputTable;
-import io.claudeflow.swarm.documents.xlsx.Grid;
+import io.claudeflow.swarm.tables.table.OutputTable;
+import io.claudeflow.swarm.tables.xlsx.Grid;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.claudeflow.swarm.cli.task.table;
 
 import io.claudeflow.swarm.cli.task.table.AnswerPart.Key;
 import io.claudeflow.swarm.cli.task.table.AnswerShape.Placed;
-import io.claudeflow.swarm.documents.table.JsonCells;
-import io.claudeflow.swarm.documents.table.JsonCells.Cell;
-import io.claudeflow.swarm.documents.table.OutputTable;
-import io.claudeflow.swarm.documents.table.OutputTable.Origin;
-import io.claudeflow.swarm.documents.table.OutputTable.Tab;
+import io.claudeflow.swarm.tables.table.JsonCells;
+import io.claudeflow.swarm.tables.table.JsonCells.Cell;
+import io.claudeflow.swarm.tables.table.OutputTable;
+import io.claudeflow.swarm.tables.table.OutputTable.Origin;
+import io.claudeflow.swarm.tables.table.OutputTable.Tab;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;

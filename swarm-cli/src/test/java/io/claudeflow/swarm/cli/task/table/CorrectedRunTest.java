@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.documents.table.CellEdit;
-import io.claudeflow.swarm.documents.table.JsonCells;
 import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.jobs.corrections.CellEdits;
 import io.claudeflow.swarm.jobs.corrections.Correction;
@@ -17,6 +15,8 @@ import io.claudeflow.swarm.jobs.corrections.Fields;
 import io.claudeflow.swarm.jobs.corrections.Revision;
 import io.claudeflow.swarm.jobs.corrections.Tally;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.table.CellEdit;
+import io.claudeflow.swarm.tables.table.JsonCells;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

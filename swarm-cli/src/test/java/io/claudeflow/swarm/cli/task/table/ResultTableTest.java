@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.documents.table.CsvWriter;
-import io.claudeflow.swarm.documents.table.InputTable;
-import io.claudeflow.swarm.documents.table.TableFormat;
+import io.claudeflow.swarm.tables.table.CsvWriter;
+import io.claudeflow.swarm.tables.table.InputTable;
+import io.claudeflow.swarm.tables.table.TableFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.cli.terminal.Terminal;
-import io.claudeflow.swarm.documents.book.StoreState;
-import io.claudeflow.swarm.documents.table.JsonCells.Cell;
-import io.claudeflow.swarm.documents.table.OutputTable;
-import io.claudeflow.swarm.documents.xlsx.XlsxFile;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.book.StoreState;
+import io.claudeflow.swarm.tables.table.JsonCells.Cell;
+import io.claudeflow.swarm.tables.table.OutputTable;
+import io.claudeflow.swarm.tables.xlsx.XlsxFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -3,8 +3,8 @@ package io.claudeflow.swarm.cli.task.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.documents.table.JsonCells;
-import io.claudeflow.swarm.documents.table.OutputTable;
+import io.claudeflow.swarm.tables.table.JsonCells;
+import io.claudeflow.swarm.tables.table.OutputTable;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

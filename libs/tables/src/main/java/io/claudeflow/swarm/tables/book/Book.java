@@ -1,0 +1,267 @@
+package io.claudeflow.swarm.tables.book;
+
+import io.claudeflow.swarm.documents.sheet.CellValue;
+import io.claudeflow.swarm.tables.xlsx.Grid;
+import io.claudeflow.swarm.tables.xlsx.NotUpdatableException;
+import io.claudeflow.swarm.tables.xlsx.Value;
+import io.claudeflow.swarm.tables.xlsx.XlsxFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A workbook of the swarm, which is read once and written once. Its methods throw {@link NotUpdatableException}. */
+public final class Book implements Closeable {
+    /** Those for warnings, confirmations and keys. */
+    private static final int OWN_COLUMNS = 3;
+    private static final Set<Tally.Event> TO_CHECK = Set.of(Tally.Event.OUTDATED, Tally.Event.FAILED,
+            Tally.Event.DIFFERS, Tally.Event.OMITTED, Tally.Event.REPEATED);
+
+    private final XlsxFile file;
+    private final Written written;
+    /** By their tabs. A sheet that a person has deleted is absent. */
+    private final Map<String, FoundSheet> found = new LinkedHashMap<>();
+    private final Map<String, Written.Sheet> updated = new LinkedHashMap<>();
+    private final List<String> notices = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private @Nullable String loss;
+    private boolean toCheck;
+    private StoreState store = StoreState.COMPLETE;
+
+    /**
+     * What an update has to tell.
+     *
+     * @param loss what the earlier file has and the new one lacks, as a reason for a copy; null: nothing
+     * @param toCheck whether the update has marked rows to check, beside those of the drafts
+     */
+    public record Report(List<String> notices, List<String> warnings, @Nullable String loss, boolean toCheck) {}
+
+    /**
+     * A cell of an answer that a person has changed or confirmed, and about which the swarm does not know yet.
+     *
+     * @param value of a date, its text in ISO 8601
+     * @param withdrawn the person has removed the x from its row
+     * @param place its sheet and its address, for messages
+     */
+    public record Edit(String item, Subject subject, String path, Value value, boolean changed, boolean withdrawn,
+            String place) {}
+
+    private Book(XlsxFile file, Written written) {
+        this.file = file;
+        this.written = written;
+        written.sheets().forEach(sheet -> FoundSheet.in(file, sheet).ifPresent(one -> found.put(sheet.tab(), one)));
+    }
+
+    public static Book blank() {
+        return new Book(XlsxFile.blank(), new Written(List.of()));
+    }
+
+    /** @param heap how many bytes its content may take */
+    public static Book open(Path path, long heap) throws IOException {
+        var file = XlsxFile.open(path, heap);
+        try {
+            var written = WrittenSheet.read(file);
+            if (file.countsDatesFrom1904()) {
+                throw new NotUpdatableException("it counts its dates from 1904");
+            }
+            return new Book(file, written);
+        } catch (RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    public List<Edit> edits(Consumer<String> doubts) {
+        var edits = new ArrayList<Edit>();
+        // Rows can show the same value, which stays confirmed as long as one of them is.
+        var inQuestion = found.values()
+                .stream()
+                .flatMap(sheet -> IntStream.range(0, sheet.written().rows().size())
+                        .filter(sheet::isWithdrawn)
+                        .mapToObj(at -> sheet.written().rows().get(at).subject().content()))
+                .collect(Collectors.toSet());
+        for (var sheet : found.values()) {
+            var unclear = new Tally();
+            for (int at = 0; sheet.written().takesEdits() && at < sheet.written().rows().size(); at++) {
+                if (sheet.rowPlace(at) >= 0 && sheet.written().rows().get(at).answered()) {
+                    addEdits(sheet, at, inQuestion.contains(sheet.written().rows().get(at).subject().content()), edits);
+                    if (!sheet.confirmation(at).isEmpty() && !sheet.isConfirmed(at)) {
+                        unclear.add(Tally.Event.UNCLEAR, "row " + (sheet.rowPlace(at) + 1));
+                    }
+                }
+            }
+            unclear.sentences(sheet.grid().name(), true).forEach(doubts);
+        }
+        return edits;
+    }
+
+    private void addEdits(FoundSheet sheet, int at, boolean confirmsAgain, List<Edit> edits) {
+        var row = sheet.written().rows().get(at);
+        int index = sheet.rowPlace(at);
+        var cells = sheet.grid().row(index);
+        boolean confirms = sheet.isConfirmed(at) && (confirmsAgain || !row.confirmed());
+        boolean withdraws = sheet.isWithdrawn(at);
+        var item = sheet.item(at);
+        for (int column = 0; column < sheet.written().columns().size(); column++) {
+            var own = sheet.written().columns().get(column);
+            int place = sheet.columnPlace(column);
+            var typed = own.role() == Column.Role.ANSWER ? sheet.typed(at, column) : null;
+            var value = cells.value(place);
+            boolean changed = typed != null && typed.state() == Written.State.UNSTORED;
+            boolean offered = changed
+                    || (confirms || withdraws) && (typed == null || typed.state() == Written.State.STORED)
+                            && place >= 0 && own.isConfirmable() && !sheet.written().removed().contains(own.id());
+            // An error, a formula without a result, a cut text and the rest of merged cells are no values.
+            if (offered && value.kind() != Value.Kind.ERROR && value.text().length() < Canvas.MAX_CELL_CHARS - 1
+                    && !(value.isEmpty() && (cells.hasFormula(place) || sheet.grid().isMerged(index, place)))) {
+                edits.add(new Edit(item, row.subject(), own.path(), dated(value, cells.style(place)),
+                        changed, withdraws && !changed, sheet.grid().name() + "!" + Grid.address(index, place)));
+            }
+        }
+    }
+
+    /** Returns what the rows with these contents show of their answers, as edits that change nothing. */
+    public List<Edit> shown(Set<String> contents) {
+        var cells = new ArrayList<Edit>();
+        for (var sheet : found.values()) {
+            for (int at = 0; sheet.written().takesEdits() && at < sheet.written().rows().size(); at++) {
+                var subject = sheet.written().rows().get(at).subject();
+                int index = sheet.rowPlace(at);
+                if (index < 0 || !contents.contains(subject.content())) {
+                    continue;
+                }
+                var item = sheet.item(at);
+                for (int column = 0; column < sheet.written().columns().size(); column++) {
+                    var own = sheet.written().columns().get(column);
+                    int place = sheet.columnPlace(column);
+                    if (place >= 0 && own.isConfirmable()) {
+                        cells.add(
+                                new Edit(item, subject, own.path(), sheet.grid().row(index).value(place), false, false,
+                                        sheet.grid().name() + "!" + Grid.address(index, place)));
+                    }
+                }
+            }
+        }
+        return cells;
+    }
+
+    private Value dated(Value value, int style) {
+        return value.kind() != Value.Kind.NUMBER
+                ? value
+                : new CellValue.Numeric(Double.parseDouble(value.text()), file.styles().format(style)).date()
+                        .map(day -> Value.of(day.replace(' ', 'T')))
+                        .orElseGet(value::normal);
+    }
+
+    /** Writes the workbook with the sheets of this run, and leaves the stream open. */
+    public Report write(List<Draft> drafts, OutputStream out) throws IOException {
+        return write(drafts, StoreState.COMPLETE, out);
+    }
+
+    public Report write(List<Draft> drafts, StoreState store, OutputStream out) throws IOException {
+        this.store = store;
+        if (drafts.stream()
+                .anyMatch(draft -> draft.lines().size() >= Grid.MAX_ROWS
+                        || draft.columns().size() > Grid.MAX_COLUMNS - OWN_COLUMNS)) {
+            throw new IOException(
+                    "Excel takes at most 1,048,575 rows and 16,384 columns, so this table needs a .csv or .jsonl file");
+        }
+        requireSameRows(drafts.getFirst());
+        var owners = new Owners(written, drafts.getFirst(), store);
+        var sources = new ArrayList<Draft>();
+        for (var draft : drafts) {
+            var tab = SourcesSheet.tab(draft, updated.isEmpty());
+            if (drafts.stream().noneMatch(other -> other.tab().equals(tab))
+                    && (found.containsKey(tab) || SourcesSheet.isNeeded(draft))) {
+                update(SourcesSheet.withFewerNotes(draft), owners,
+                        "The sheet " + tab
+                                + " says where each value was found, because so many notes would make this workbook slow.");
+                var deleted = Objects.requireNonNull(updated.get(draft.tab())).removedValues();
+                Optional.ofNullable(found.get(tab)).ifPresent(sheet -> sheet.erase(deleted));
+                sources.add(SourcesSheet.of(draft, tab, deleted));
+            } else {
+                update(draft, owners, "");
+            }
+        }
+        sources.forEach(draft -> update(draft, owners, ""));
+        found.forEach((tab, sheet) -> {
+            if (updated.putIfAbsent(tab, sheet.written()) == null) {
+                var tally = new Tally();
+                tally.add(Tally.Event.OLD_SHEET, "");
+                warnings.addAll(tally.sentences(sheet.grid().name(), true));
+            }
+        });
+        WrittenSheet.write(new Written(List.copyOf(updated.values())), file);
+        file.write(out);
+        return new Report(notices, warnings,
+                file.isSignedOrTracked() ? "its signature or its tracked changes no longer fit" : loss, toCheck);
+    }
+
+    /** One row for each item and one for each element cannot be merged. */
+    private void requireSameRows(Draft draft) {
+        for (var first : written.sheets().stream().limit(1).toList()) {
+            var before = first.list();
+            var now = Written.listOf(draft.columns());
+            boolean differ = before.isEmpty() || now.isEmpty()
+                    ? hasWhole(first.columns(), now) || hasWhole(draft.columns(), before)
+                            || hasMovedColumn(first.columns(), draft.columns())
+                    : !before.equals(now);
+            if (differ) {
+                throw new NotUpdatableException("its rows come from another choice of --explode or --split");
+            }
+        }
+    }
+
+    private static boolean hasMovedColumn(List<Column> before, List<Column> now) {
+        var indexes = Column.indexes(now);
+        return before.stream().anyMatch(column -> {
+            var at = indexes.get(column.id());
+            return at != null && !now.get(at).list().equals(column.list());
+        });
+    }
+
+    /** Whether the list is not just empty or absent, but is the JSON of one column. */
+    private static boolean hasWhole(List<Column> columns, String list) {
+        return !list.isEmpty()
+                && columns.stream().anyMatch(column -> column.nested() && list.startsWith(column.path() + "/"));
+    }
+
+    private void update(Draft draft, Owners owners, String headerNote) {
+        var tally = new Tally();
+        var sheet = found.get(draft.tab());
+        if (sheet == null) {
+            sheet = FoundSheet.added(file, draft);
+            if (!written.sheets().isEmpty()) {
+                tally.add(Tally.Event.NEW_SHEET, "");
+            }
+        }
+        var update = new SheetUpdate(file, sheet, draft, owners, tally, store);
+        updated.put(draft.tab(), update.apply(headerNote));
+        if (draft.takesEdits()) {
+            notices.addAll(tally.sentences(sheet.grid().name(), false));
+            warnings.addAll(tally.sentences(sheet.grid().name(), true));
+        }
+        toCheck |= draft.takesEdits() && TO_CHECK.stream().anyMatch(tally::has);
+        if (tally.has(Tally.Event.REVERTED)) {
+            loss = "it has corrections that the swarm no longer has";
+        } else if (update.hasLostTraces()) {
+            loss = "it has replaced values for which their cells have no room in a note";
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}
