@@ -62,8 +62,5 @@
         </configuration>
       </plugin>
     </plugins>
-    <resources>
-      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
-    </resources>
   </build>
 </project>

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.outbound.Outbound;
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.kit.time.LeaseClock;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.OtlpTracer;
@@ -99,7 +100,7 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
         boolean sandbox = settings.flag(AgentVariables.SANDBOX, true);
         var leaseClock = LeaseClock.from(settings);
         settings.check();
-        return new AgentConfig(gateway, new SessionConfig(tokenFile, version(), once, leaseClock),
+        return new AgentConfig(gateway, new SessionConfig(tokenFile, Release.VERSION, once, leaseClock),
                 new ShellConfig(workspace, path, language, type, shared, passedOn, volumes, model.isPresent(),
                         privateFolders, inherited, kubernetes, sandbox),
                 certificates, host, monitoring, tracer, model.orElse(null), modelGateway, authorities);
@@ -112,10 +113,5 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
             throw new IllegalArgumentException("allowed is host:port");
         }
         return parsed;
-    }
-
-    private static String version() {
-        var version = AgentConfig.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
     }
 }

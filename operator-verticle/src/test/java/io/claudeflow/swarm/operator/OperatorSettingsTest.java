@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.kit.config.Environment;
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.cluster.certificate.Issuer;
 import io.claudeflow.swarm.operator.shared.identity.Images;
@@ -55,7 +56,7 @@ class OperatorSettingsTest {
         var images = read(Map.of("OPERATOR_ROLE", "cluster", "POD_NAME", "p", "POD_NAMESPACE", "n", "OPERATOR_REGISTRY",
                 "example.com:5000/ai/", "OPERATOR_AGENT_IMAGE", "own/agent:1")).images();
 
-        assertEquals("example.com:5000/ai/swarm-hivemind:" + Images.release(), images.hivemind());
+        assertEquals("example.com:5000/ai/swarm-hivemind:" + Release.VERSION, images.hivemind());
         assertEquals("example.com:5000/ai/etcd:v3.6.8", images.memoryServer(MemoryBackend.ETCD));
         assertEquals("own/agent:1", images.agent());
         var release = Images.ofRelease();

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.process.Version;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.kit.release.Release;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -17,7 +17,7 @@ final class VersionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         context.terminal()
-                .line("swarm " + Version.CURRENT.number() + ", Java " + Runtime.version()
+                .line("swarm " + Release.VERSION + ", Java " + Runtime.version()
                         + ", API swarm.claudeflow.io/v1alpha1");
         return ExitCode.OK;
     }

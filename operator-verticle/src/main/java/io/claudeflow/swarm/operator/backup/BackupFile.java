@@ -2,11 +2,11 @@ package io.claudeflow.swarm.operator.backup;
 
 import com.fasterxml.jackson.core.JacksonException;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.backup.BackupPart;
 import io.claudeflow.swarm.mesh.backup.PartTransfer;
 import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
-import io.claudeflow.swarm.operator.shared.identity.Images;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -196,7 +196,7 @@ final class BackupFile implements Closeable {
             zip.putNextEntry(new ZipEntry(MANIFEST));
             zip.write(Json.MAPPER.writerWithDefaultPrettyPrinter()
                     .writeValueAsBytes(new Manifest(FORMAT, id.toString(), swarm.namespace(), swarm.cluster(),
-                            Images.release(), parts, restoredFrom)));
+                            Release.VERSION, parts, restoredFrom)));
         }
 
         @Override

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.mcp;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.process.Version;
+import io.claudeflow.swarm.kit.release.Release;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.server.McpServer;
@@ -73,7 +73,7 @@ final class McpServers {
     /** The revisions up to 2025-11-25. */
     private void serveSession(InputStream in, OutputStream out) throws IOException {
         var server = McpServer.sync(new StdioServerTransportProvider(MAPPER, in, out))
-                .serverInfo(NAME, Version.CURRENT.number())
+                .serverInfo(NAME, Release.VERSION)
                 .instructions(INSTRUCTIONS)
                 .capabilities(McpSchema.ServerCapabilities.builder().tools(false).build())
                 .validateToolInputs(true);

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.mcp;
 
-import io.claudeflow.swarm.cli.process.Version;
+import io.claudeflow.swarm.kit.release.Release;
 import io.modelcontextprotocol.modern.McpSchema;
 import io.modelcontextprotocol.modern.server.McpRequestContext;
 import io.modelcontextprotocol.modern.server.McpServer;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record StatelessServer(McpServers calls, List<McpSchema.Tool> tools) implements McpSyncToolRepository {
     static void start(McpServers calls, InputStream in, OutputStream out) throws IOException {
         var server = McpServer.builder()
-                .serverInfo(McpSchema.Implementation.builder(McpServers.NAME, Version.CURRENT.number()).build())
+                .serverInfo(McpSchema.Implementation.builder(McpServers.NAME, Release.VERSION).build())
                 .instructions(McpServers.INSTRUCTIONS)
                 .feature(
                         ToolsFeature.ofSync(new StatelessServer(calls, McpServers.definitions(McpSchema.Tool[].class))))

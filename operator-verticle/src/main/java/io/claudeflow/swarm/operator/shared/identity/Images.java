@@ -1,11 +1,9 @@
 package io.claudeflow.swarm.operator.shared.identity;
 
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +39,7 @@ public record Images(String operator, String hivemind, String agent, String memo
         return Stream.of(MemoryBackend.values()).collect(Collectors.toUnmodifiableMap(backend -> backend, backend -> {
             var server = backend.server();
             return chosen.apply(server.imageVariable(),
-                    server.repository() + ":" + Objects.requireNonNullElseGet(server.tag(), Images::release));
+                    server.repository() + ":" + Objects.requireNonNullElse(server.tag(), Release.VERSION));
         }));
     }
 
@@ -63,17 +61,6 @@ public record Images(String operator, String hivemind, String agent, String memo
 
     /** The repository with the release as its tag. */
     public static String tagged(String repository) {
-        return repository + ":" + release();
-    }
-
-    /** The version of this build. */
-    public static String release() {
-        try (var in = Images.class.getResourceAsStream("/io/claudeflow/swarm/operator/release.properties")) {
-            var properties = new Properties();
-            properties.load(in);
-            return properties.getProperty("version");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return repository + ":" + Release.VERSION;
     }
 }
