@@ -2,9 +2,6 @@ package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
-import io.claudeflow.swarm.cli.task.table.ItemResults;
-import io.claudeflow.swarm.cli.task.table.ResultTable;
-import io.claudeflow.swarm.cli.task.table.TaskCorrections;
 import io.claudeflow.swarm.client.service.HivemindClient;
 import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.client.task.Duplicates;
@@ -12,6 +9,10 @@ import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.TaskFinder;
 import io.claudeflow.swarm.jobs.corrections.CorrectionStore;
+import io.claudeflow.swarm.jobs.table.layout.ItemResults;
+import io.claudeflow.swarm.jobs.table.layout.ResultTable;
+import io.claudeflow.swarm.jobs.table.results.ResultLoader;
+import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -94,7 +95,7 @@ final class TableEndpoints {
         var runs = new ArrayList<JsonNode>();
         new HivemindClient(swarm.client("hivemind")).each(task.path() + "/items", Map.of(), "items", runs::add);
         var warnings = new ArrayList<String>();
-        var results = ItemResults.of(task, Duplicates.of(task.resource()).addTo(runs), this::memory, warnings::add);
+        var results = ResultLoader.corrected(task, Duplicates.of(task.resource()).addTo(runs), this::memory, warnings::add);
         return new Loaded(task, version, results, ResultTable.of(results), warnings, refusal(task));
     }
 

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.table.CellInput;
-import io.claudeflow.swarm.cli.task.table.ItemResults;
 import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.jobs.corrections.Edit;
+import io.claudeflow.swarm.jobs.table.layout.CellInput;
+import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;

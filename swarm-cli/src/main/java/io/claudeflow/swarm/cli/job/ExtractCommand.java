@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.submit.Submission;
-import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.jobs.table.file.TableFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.task.table.ItemPattern;
-import io.claudeflow.swarm.cli.task.table.WrittenTable;
 import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.documents.UnreadFile;
 import io.claudeflow.swarm.documents.text.Encodings;
+import io.claudeflow.swarm.jobs.table.file.WrittenTable;
+import io.claudeflow.swarm.jobs.table.items.ItemPattern;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;

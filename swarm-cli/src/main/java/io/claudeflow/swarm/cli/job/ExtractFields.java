@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli.job;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.task.table.ResultTable;
 import io.claudeflow.swarm.documents.source.Lookup;
+import io.claudeflow.swarm.jobs.table.answers.AnswerSchema;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ record ExtractFields(ObjectNode schema, List<String> lists) {
     /** Throws Invalid. */
     static ExtractFields parse(String text) {
         var schema = JsonNodeFactory.instance.objectNode()
-                .put("title", ResultTable.ORDERED_TITLE)
+                .put("title", AnswerSchema.ORDERED_TITLE)
                 .put("type", "object")
                 .put("additionalProperties", false);
         var properties = schema.putObject("properties");

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.cli.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.table.TaskRuns;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.TaskStatus;
+import io.claudeflow.swarm.jobs.table.results.TaskRuns;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.codes.TaskCodes;

@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.cli.job;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.task.TaskRetry;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.TaskWait;
+import io.claudeflow.swarm.jobs.retry.TaskRetry;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.cli.task.table.ItemOptions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.kube.KubeRefusal;
 import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.cli.task.table.ItemOptions;
 import io.claudeflow.swarm.client.caller.Scratch;
+import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.table.InputBatches;

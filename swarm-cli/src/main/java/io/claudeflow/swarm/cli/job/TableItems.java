@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.client.task.Duplicates;
+import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.Closeable;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import io.claudeflow.swarm.cli.llm.ModelList;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.submit.Submission;
-import io.claudeflow.swarm.cli.task.table.TableFile;
-import io.claudeflow.swarm.cli.task.table.TableParts;
+import io.claudeflow.swarm.cli.task.table.AnswerTable;
+import io.claudeflow.swarm.cli.task.table.TableCollection;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Phrases;
@@ -19,6 +19,8 @@ import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.TaskWait;
+import io.claudeflow.swarm.jobs.table.file.TableFile;
+import io.claudeflow.swarm.jobs.table.results.TableParts;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -263,6 +265,11 @@ final class TableJob implements Closeable {
         }
         swarm.jobs().requireNotInterrupted();
         var written = parts.write(swarm.api());
+        if (file.isStandardOutput()) {
+            AnswerTable.print(written.table(), swarm.selected(name), terminal);
+            TableCollection.record(swarm.api(), new NamedTask(name, swarm.tasks().get(name), swarm.cluster()), file,
+                    terminal);
+        }
         if (record != null) {
             record.with(record.job(), record.budget(), true).save(context);
         }

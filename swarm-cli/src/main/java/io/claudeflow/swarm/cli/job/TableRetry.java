@@ -2,8 +2,6 @@ package io.claudeflow.swarm.cli.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.TaskRetry;
-import io.claudeflow.swarm.cli.task.table.TableFile;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.caller.Usage;
@@ -11,6 +9,8 @@ import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskEnd;
+import io.claudeflow.swarm.jobs.retry.TaskRetry;
+import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static io.claudeflow.swarm.client.caller.Usage.require;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.input.PrivateOptions;
 import io.claudeflow.swarm.cli.task.submit.TaskRequest;
-import io.claudeflow.swarm.cli.task.table.TableFile;
+import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.table.ItemList;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.workspace.files.FileVersion;

@@ -5,16 +5,9 @@ import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.task.patch.CandidateProgress;
 import io.claudeflow.swarm.cli.task.patch.Distrust;
 import io.claudeflow.swarm.cli.task.repository.PullRequests;
-import io.claudeflow.swarm.cli.task.table.Explode;
-import io.claudeflow.swarm.cli.task.table.RepositoryRows;
+import io.claudeflow.swarm.cli.task.table.AnswerTable;
 import io.claudeflow.swarm.cli.task.table.RepositoryTable;
-import io.claudeflow.swarm.cli.task.table.RowsToCheck;
-import io.claudeflow.swarm.cli.task.table.Sample;
 import io.claudeflow.swarm.cli.task.table.TableCollection;
-import io.claudeflow.swarm.cli.task.table.TableFile;
-import io.claudeflow.swarm.cli.task.table.TableParts;
-import io.claudeflow.swarm.cli.task.table.TaskRuns;
-import io.claudeflow.swarm.cli.task.table.UnreadMarks;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Phrases;
@@ -30,6 +23,15 @@ import io.claudeflow.swarm.client.task.TaskView;
 import io.claudeflow.swarm.client.task.TaskWait;
 import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.client.task.Templates;
+import io.claudeflow.swarm.jobs.table.answers.Explode;
+import io.claudeflow.swarm.jobs.table.file.TableFile;
+import io.claudeflow.swarm.jobs.table.items.Sample;
+import io.claudeflow.swarm.jobs.table.marks.UnreadMarks;
+import io.claudeflow.swarm.jobs.table.results.RepositoryRows;
+import io.claudeflow.swarm.jobs.table.results.RowsToCheck;
+import io.claudeflow.swarm.jobs.table.results.TableParts;
+import io.claudeflow.swarm.jobs.table.results.TaskRuns;
+import io.claudeflow.swarm.jobs.table.results.WorkbookRuns;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
@@ -306,8 +308,11 @@ public final class TaskOutput {
         var toRetry = RowsToCheck.taskToRetry(table, results.runs(), ended.name()) + selection(ended);
         var summary = RowsToCheck.summary(table, toRetry, file);
         if (file != null) {
-            boolean more = file.write(table, results.storeState(), selected(ended), terminal);
+            boolean more = file.write(table, WorkbookRuns.storeState(results.runs()), selected(ended), terminal);
             summary = RowsToCheck.summary(table, toRetry, file, more);
+            if (file.isStandardOutput()) {
+                AnswerTable.print(table, selected(ended), terminal);
+            }
         } else if (asked || !combines && !results.columns().isEmpty()) {
             CsvWriter.lines(table).forEach(terminal::line);
         } else {

@@ -5,9 +5,9 @@ import static io.claudeflow.swarm.client.caller.Usage.require;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.table.ResultTable;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.http.Json;
+import io.claudeflow.swarm.jobs.table.answers.AnswerSchema;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
@@ -107,7 +107,7 @@ public final class PromptOptions {
                 "--answer needs a JSON Schema such as {\"type\": \"object\", \"required\": [\"amount\"]}");
         require(read == null || !split || !read.path("type").asText().equals("array"),
                 "--split needs the schema of one record, and that of --answer is a list already; leave --split out, and add: --explode .");
-        return read == null || !split ? read : ResultTable.ofRecords(read);
+        return read == null || !split ? read : AnswerSchema.ofRecords(read);
     }
 
     private static JsonNode json(CommandContext context, String file) {

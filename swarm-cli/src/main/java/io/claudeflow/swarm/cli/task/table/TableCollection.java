@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.jobs.table.file.TableFile;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a job expire once its table exists outside the swarm. A table that was only shown does not count. */

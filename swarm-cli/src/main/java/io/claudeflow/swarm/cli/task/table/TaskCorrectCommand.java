@@ -11,6 +11,12 @@ import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.jobs.corrections.Edit;
+import io.claudeflow.swarm.jobs.table.results.EditRequest;
+import io.claudeflow.swarm.jobs.table.results.ResultLoader;
+import io.claudeflow.swarm.jobs.table.results.TableParts;
+import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
+import io.claudeflow.swarm.jobs.table.results.TaskRuns;
+import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +87,7 @@ public final class TaskCorrectCommand implements Callable<Integer> {
             var task = TaskRuns.withSubmitter(api, named, runs);
             TaskCorrections.requireOwn(task, api.person());
             try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
-                var results = ofParts != null ? ofParts : ItemResults.uncorrected(task, runs, memory, terminal::warn);
+                var results = ofParts != null ? ofParts : ResultLoader.uncorrected(task, runs, memory, terminal::warn);
                 var stored = TaskCorrections.store(task, results, edits(requests, runs), memory.get(), api.person(),
                         terminal::warn);
                 terminal.say(stored.isEmpty()

@@ -15,6 +15,14 @@ import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.client.yaml.Documents;
+import io.claudeflow.swarm.jobs.table.answers.Explode;
+import io.claudeflow.swarm.jobs.table.file.TableFile;
+import io.claudeflow.swarm.jobs.table.layout.ItemResults;
+import io.claudeflow.swarm.jobs.table.results.RepositoryRows;
+import io.claudeflow.swarm.jobs.table.results.RowsToCheck;
+import io.claudeflow.swarm.jobs.table.results.TableParts;
+import io.claudeflow.swarm.jobs.table.results.TaskRuns;
+import io.claudeflow.swarm.jobs.table.results.WorkbookRuns;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.table.CsvWriter;
@@ -137,7 +145,7 @@ public final class TaskItemsCommand implements Callable<Integer> {
         if (file == null) {
             CsvWriter.lines(table).forEach(terminal::line);
         } else {
-            more = file.write(table, results.storeState(), name, terminal);
+            more = file.write(table, WorkbookRuns.storeState(results.runs()), name, terminal);
         }
         // A retry would replace the file with all rows, in the form that the task was submitted with.
         boolean asSubmitted = explode == null && query().isEmpty();

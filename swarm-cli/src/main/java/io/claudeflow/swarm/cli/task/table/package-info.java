@@ -1,4 +1,4 @@
-/** The table of a task: its items or repositories, their results, and {@code swarm task items}. One thread. */
+/** The commands that print and correct the table of a task. One thread. */
 @NullMarked
 package io.claudeflow.swarm.cli.task.table;
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.claudeflow.swarm.cli.CapturedShell;
 import io.claudeflow.swarm.cli.task.repository.Spending;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.jobs.table.results.RepositoryRows;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,108 @@
+package io.claudeflow.swarm.jobs.table.answers;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the elements of the lists in a run's answer by their values, as the model gave them. Such a name stays the same if a person corrects a value, or if
+ * another answer has the element at another position, or its fields in another order. It is stored with corrections and in workbooks, so it must not change.
+ */
+public final class ModelElements {
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    /** A number that ends with more zeros keeps its exponent. */
+    private static final int MAX_ZEROS = 20;
+
+    private final JsonNode run;
+    private final Map<String, String> namesByPointer = new HashMap<>();
+    private @Nullable JsonNode answer;
+
+    /** @param run has the answer of the model in {@code modelResult} if its {@code result} was corrected */
+    public ModelElements(JsonNode run) {
+        this.run = run;
+    }
+
+    /** Returns one line of JSON for each element that the pointer passes or names, the outermost first. Empty: it leads into no list. */
+    public String at(String pointer) {
+        var lines = new StringJoiner("\n");
+        walk(pointer, (step, passed, element) -> {
+            if (element != null) {
+                lines.add(namesByPointer.computeIfAbsent(passed, _ -> canonical(element).toString()));
+            }
+        });
+        return lines.toString();
+    }
+
+    /** Returns the line of each element of each list. */
+    public Stream<String> all() {
+        return elementsIn(answer()).map(element -> canonical(element).toString());
+    }
+
+    private static Stream<JsonNode> elementsIn(JsonNode value) {
+        return Stream.concat(value.isArray() ? value.valueStream() : Stream.empty(),
+                value.valueStream().flatMap(ModelElements::elementsIn));
+    }
+
+    /** Puts a star in place of each index of an array. */
+    public String pathOf(String pointer) {
+        var path = new StringBuilder();
+        walk(pointer, (step, _, element) -> path.append(element == null ? step : "/*"));
+        return path.toString();
+    }
+
+    private interface Visitor {
+        /** @param element null: the step is to a field */
+        void visit(String step, String passed, @Nullable JsonNode element);
+    }
+
+    private void walk(String pointer, Visitor visitor) {
+        if (pointer.isEmpty()) {
+            return;
+        }
+        var node = answer();
+        var passed = "";
+        for (var rest = JsonPointer.compile(pointer); !rest.matches(); rest = rest.tail()) {
+            var step = AnswerPart.step(rest.getMatchingProperty());
+            boolean isIndex = node.isArray();
+            passed += step;
+            node = isIndex ? node.path(rest.getMatchingIndex()) : node.path(rest.getMatchingProperty());
+            visitor.visit(step, passed, isIndex ? node : null);
+        }
+    }
+
+    private JsonNode answer() {
+        if (answer == null) {
+            try {
+                answer = JSON.readTree(run.path("modelResult").asText(run.path("result").asText("")));
+            } catch (JsonProcessingException notJson) {
+                answer = MissingNode.getInstance();
+            }
+        }
+        return answer;
+    }
+
+    /** An object has its fields in the order of their names, and none that is null, empty or a list. */
+    private static JsonNode canonical(JsonNode value) {
+        if (value.isNumber()) {
+            var number = value.decimalValue().stripTrailingZeros();
+            return DecimalNode.valueOf(number.scale() < 0 && number.scale() > -MAX_ZEROS ? number.setScale(0) : number);
+        } else if (!value.isObject()) {
+            return value;
+        }
+        var fields = new TreeMap<String, JsonNode>();
+        value.forEachEntry((name, field) -> fields.put(name, canonical(field)));
+        fields.values().removeIf(field -> field.isNull() || field.isArray() || field.isObject() && field.isEmpty());
+        return JSON.createObjectNode().setAll(fields);
+    }
+}

@@ -1,0 +1,183 @@
+package io.claudeflow.swarm.jobs.table.results;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
+import io.claudeflow.swarm.client.caller.Listener;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.Jobs;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.jobs.table.file.TableFile;
+import io.claudeflow.swarm.jobs.table.items.ItemList;
+import io.claudeflow.swarm.jobs.table.layout.ItemResults;
+import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
+import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.table.OutputTable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Joins the runs of several tasks into one table. Only those of one task are in the heap at a time. Blocks. */
+public final class TableParts {
+    /** The field of a run that names its task. */
+    static final String TASK = "task";
+
+    private final @Nullable TableFile file;
+    private final Listener listener;
+    private final StoredRuns runs = new StoredRuns();
+    private final Map<String, String> typedRows = new HashMap<>();
+    /** The first task, and the form of its table. All tasks ask the same question. */
+    private @Nullable NamedTask first;
+    private ItemResults form = new ItemResults(List.of(), Map.of(), false, true);
+    private boolean hasDuplicates;
+
+    /** @param summary the lines about the rows to check */
+    public record Written(List<JsonNode> runs, OutputTable table, List<String> summary) {}
+
+    /** @param file will get the table; null: the caller only asks for the results */
+    public TableParts(@Nullable TableFile file, Listener listener) {
+        this.file = file;
+        this.listener = listener;
+    }
+
+    /**
+     * Returns the whole results of the table to which a task belongs, with the corrections of its submitter.
+     *
+     * @param file will get that table. Throws Invalid if it would lack a part
+     */
+    public static ItemResults whole(KubeApi api, NamedTask task, Map<String, String> query, @Nullable TableFile file,
+            Listener listener) throws InterruptedException {
+        if (TablePart.of(task.resource()).isEmpty()) {
+            return TaskRuns.whole(api, task, TaskRuns.runs(api, task, query), file, listener);
+        }
+        var table = new TableParts(file, listener);
+        for (var part : tasks(api, task, file, listener)) {
+            table.add(api, part, TaskRuns.runs(api, part, query), false);
+        }
+        return table.results(api);
+    }
+
+    /** Returns only some runs of that table, with the digests of their items and without corrections. */
+    public static ItemResults selected(KubeApi api, NamedTask task, Predicate<JsonNode> wanted, Listener listener)
+            throws InterruptedException {
+        var table = new TableParts(null, listener);
+        for (var part : tasks(api, task, null, listener)) {
+            var own = TaskRuns.runs(api, part, Map.of()).stream().filter(wanted).toList();
+            if (!own.isEmpty()) {
+                table.add(api, part, own, true);
+            }
+        }
+        return table.with(table.runs);
+    }
+
+    private static List<NamedTask> tasks(KubeApi api, NamedTask task, @Nullable TableFile file, Listener listener) {
+        var part = TablePart.of(task.resource()).orElseThrow();
+        var tasks = TablePart.all(api, Objects.requireNonNull(task.resource()));
+        if (tasks.size() < part.count()) {
+            var lack = "the table of " + task.name() + " has " + part.count() + " parts, and the swarm has only "
+                    + tasks.size() + " of them; to complete it, run the same swarm extract again, or: swarm task wait "
+                    + task.name();
+            Usage.require(file == null || file.isStandardOutput(),
+                    lack + ". To see the rows so far: swarm task items " + task.name() + " -o csv");
+            listener.warn(lack);
+        }
+        return tasks.stream().map(one -> new NamedTask(one.name(), one, task.swarm())).toList();
+    }
+
+    /** Reads the runs of the next task, which has ended. */
+    public void add(KubeApi api, NamedTask task) throws InterruptedException {
+        add(api, task, TaskRuns.runs(api, task, Map.of()), false);
+    }
+
+    private void add(KubeApi api, NamedTask task, List<JsonNode> own, boolean needsContents)
+            throws InterruptedException {
+        try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
+            var results = ResultLoader.uncorrected(task, own, memory, listener::warn);
+            // The digests may follow from the task's inputs, which can give way to those of later tasks.
+            if (file != null && file.isWorkbook()) {
+                WorkbookRuns.describe(task, own, file);
+                new TaskCorrections(task, results, memory, listener::warn).findAllContents();
+            } else if (needsContents || !TaskCorrections.read(task, own, memory, _ -> {}).isEmpty()) {
+                new TaskCorrections(task, results, memory, listener::warn).findContents();
+            }
+            if (first == null) {
+                first = task;
+                form = results.with(List.of(), Map.of());
+            }
+            own.forEach(run -> ((ObjectNode) run).put(TASK, task.name()));
+            append(results);
+        }
+    }
+
+    /** Adds a failed row for each of these items, which no task has got. */
+    public void addUnrun(ItemList items, String reason) {
+        var own = items.names()
+                .stream()
+                .<JsonNode>map(name -> JsonNodeFactory.instance.objectNode()
+                        .put("subtask", "each")
+                        .put("item", name)
+                        .put("phase", "Cancelled")
+                        .put("message", reason))
+                .toList();
+        var results = form.with(items.duplicates().addTo(own), Map.of());
+        try {
+            append(items.documents() ? results : results.withData(items.data()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void append(ItemResults results) {
+        typedRows.putAll(results.typedRows());
+        hasDuplicates |= results.runs().stream().anyMatch(run -> run.has("duplicateOf"));
+        runs.addAll(results.runs());
+    }
+
+    /** Call it once, after at least one {@link #add}. */
+    public Written write(KubeApi api) throws InterruptedException {
+        var target = Objects.requireNonNull(file);
+        var results = results(api);
+        var table = results.table(listener::warn);
+        var selection = api.selection(first().swarm().namespace());
+        boolean more = target.write(table, WorkbookRuns.storeState(results.runs()), first().name() + selection, listener);
+        if (!target.isStandardOutput()) {
+            Jobs.markCollected(api, first(), JobLabel.EXTRACT);
+        }
+        return new Written(runs, table, RowsToCheck.summary(table,
+                RowsToCheck.taskToRetry(table, runs, first().name()) + selection, target, more));
+    }
+
+    private ItemResults results(KubeApi api) throws InterruptedException {
+        if (hasDuplicates) {
+            // A duplicate is in the task of its original.
+            runs.sortByItem();
+        }
+        var results = with(runs);
+        try (var memory = new LazyMemory(() -> Services.memory(api, first().swarm()))) {
+            TaskRuns.correct(api, first(), results, memory, file, listener);
+        }
+        return results;
+    }
+
+    private ItemResults with(List<JsonNode> all) {
+        return form.with(all, typedRows);
+    }
+
+    private NamedTask first() {
+        if (first == null) {
+            throw new SwarmException(ErrorCode.NOT_FOUND, "no task of the table has run; run the command again");
+        }
+        return first;
+    }
+}

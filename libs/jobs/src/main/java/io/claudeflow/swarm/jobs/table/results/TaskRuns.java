@@ -1,0 +1,182 @@
+package io.claudeflow.swarm.jobs.table.results;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.client.caller.Listener;
+import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.service.HivemindClient;
+import io.claudeflow.swarm.client.task.Duplicates;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.Templates;
+import io.claudeflow.swarm.jobs.table.file.TableFile;
+import io.claudeflow.swarm.jobs.table.layout.ItemResults;
+import io.claudeflow.swarm.jobs.table.marks.CorrectedRun;
+import io.claudeflow.swarm.jobs.table.marks.DateMarks;
+import io.claudeflow.swarm.jobs.table.marks.DerivedMarks;
+import io.claudeflow.swarm.jobs.table.marks.DuplicateMarks;
+import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
+import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.table.CellEdit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the runs of a task from the hive-mind, and their whole results from the shared memory. */
+public final class TaskRuns {
+    /** The field of the runs of a table whose workbook has edits that could not be stored. */
+    static final String UNSTORED = "hasUnstoredEdits";
+
+    private TaskRuns() {}
+
+    /**
+     * Returns the whole results, with the corrections of the task's submitter.
+     *
+     * @param file will get their table, so what a person has changed in it is stored first
+     */
+    public static ItemResults whole(KubeApi api, NamedTask named, List<JsonNode> runs, @Nullable TableFile file,
+            Listener listener) throws InterruptedException {
+        var task = withSubmitter(api, named, runs);
+        try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
+            var results = ResultLoader.uncorrected(task, runs, memory, listener::warn);
+            if (file != null && file.isWorkbook()) {
+                WorkbookRuns.describe(task, runs, file);
+            }
+            correct(api, task, results, memory, file, listener);
+            return results;
+        }
+    }
+
+    /** Stores what a person has changed in the file, and puts all corrections into the runs. */
+    static void correct(KubeApi api, NamedTask task, ItemResults results, LazyMemory memory, @Nullable TableFile file,
+            Listener listener) throws InterruptedException {
+        var runs = results.runs();
+        var corrections = new TaskCorrections(task, results, memory, listener::warn);
+        if (file != null && file.isWorkbook()) {
+            corrections.findAllContents();
+            var edits = file.edits(contents -> WorkbookRuns.elements(runs, contents), listener);
+            if (!storeEdits(corrections, edits, task, api, listener)) {
+                for (int at = 0; at < runs.size(); at++) {
+                    StoredRuns.changed(runs, at, ((ObjectNode) runs.get(at)).put(UNSTORED, true));
+                }
+            }
+        }
+        var stored = TaskCorrections.read(task, runs, memory, listener::warn);
+        corrections.apply(stored);
+        DateMarks.settle(runs);
+        DerivedMarks.remove(runs, listener::warn);
+        DuplicateMarks.add(runs, stored::of);
+        corrections.summary().forEach(listener::say);
+    }
+
+    /** Returns false if the memory has not taken them. */
+    private static boolean storeEdits(TaskCorrections corrections, List<CellEdit> edits, NamedTask task, KubeApi api,
+            Listener listener) throws InterruptedException {
+        var storable = edits.stream().filter(TaskCorrections::canStore).toList();
+        long others = edits.stream().filter(edit -> edit.changed() && !TaskCorrections.canStore(edit)).count();
+        if (others > 0) {
+            listener.warn("only the workbook keeps " + Phrases.counted(others, "changed cell")
+                    + ", because a correction needs a field and an item whose content is known");
+        }
+        if (storable.isEmpty()) {
+            return true;
+        }
+        try {
+            TaskCorrections.requireMemory(task);
+            var stored = corrections.storeCells(storable, api.person());
+            if (!stored.isEmpty()) {
+                listener.say("Stored from the workbook: " + stored.summary() + ".");
+            }
+            if (!stored.isEmpty() && !task.submitter().equals(api.person())) {
+                listener.warn("the edits of the workbook are stored for the tasks of " + api.person() + ", and "
+                        + task.name() + " is not one of them");
+            }
+            return true;
+        } catch (SwarmException e) {
+            listener.warn("the edits of the workbook are not stored as corrections yet. They stay in the workbook, and"
+                    + " the next command that updates it tries again: " + e.getMessage());
+            return false;
+        }
+    }
+
+    /** Like {@link #whole}, but for a person without corrections it returns the runs as they are listed, and reads nothing else. */
+    public static List<JsonNode> corrected(KubeApi api, NamedTask named, List<JsonNode> runs, Listener listener)
+            throws InterruptedException {
+        var task = withSubmitter(api, named, runs);
+        try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
+            var corrections = TaskCorrections.read(task, runs, memory, listener::warn);
+            if (corrections.isEmpty()) {
+                return runs;
+            }
+            var whole = runs.stream().<JsonNode>map(JsonNode::deepCopy).toList();
+            new TaskCorrections(task, ResultLoader.uncorrected(task, whole, memory, listener::warn), memory,
+                    listener::warn).apply(corrections);
+            return whole;
+        }
+    }
+
+    public static NamedTask withSubmitter(KubeApi api, NamedTask task, List<JsonNode> runs) throws InterruptedException {
+        if (task.resource() != null || runs.stream().noneMatch(run -> run.has("item"))) {
+            return task;
+        }
+        try (var hivemind = Services.hivemind(api, task.swarm())) {
+            return task.withSubmitter(hivemind);
+        }
+    }
+
+    /** Whether a person has changed the answer of one of these runs. */
+    public static boolean hasCorrections(List<JsonNode> runs) {
+        return runs.stream().anyMatch(CorrectedRun::isCorrected);
+    }
+
+    /** The items, subtasks, candidates and checks that the query selects. */
+    public static List<JsonNode> runs(KubeApi api, NamedTask task, Map<String, String> query)
+            throws InterruptedException {
+        var runs = new ArrayList<JsonNode>();
+        try (var hivemind = Services.hivemind(api, task.swarm())) {
+            try {
+                hivemind.each(task.path() + "/items", query, "items", runs::add);
+            } catch (SwarmException e) {
+                // An unknown subtask has the same error code as an unknown task.
+                if (task.resource() == null || !e.code().equals(ErrorCode.NOT_FOUND) || isInLedger(hivemind, task)) {
+                    throw e;
+                }
+                throw new SwarmException(ErrorCode.NOT_FOUND, "the hive-mind does not have the steps of " + task.name()
+                        + ": it has not been submitted yet, or is not among the last 1,000 tasks that have ended; see: swarm describe swarmtask/"
+                        + task.name(), e);
+            }
+        }
+        return Duplicates.of(task.resource()).addTo(runs);
+    }
+
+    private static boolean isInLedger(HivemindClient hivemind, NamedTask task) throws InterruptedException {
+        try {
+            var _ = hivemind.get(task.path());
+            return true;
+        } catch (SwarmException e) {
+            if (e.code().equals(ErrorCode.NOT_FOUND)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** The items that have not completed. Throws Invalid if there are none. */
+    public static List<String> unfinishedItems(KubeApi api, NamedTask task) throws InterruptedException {
+        Usage.require(!Templates.hasRepositories(task.resource()),
+                "--failed is for items; to repeat the repositories that have failed: swarm task retry "
+                        + task.name());
+        var items = runs(api, task, Map.of()).stream()
+                .filter(run -> run.has("item") && !run.has("duplicateOf")
+                        && !run.path("phase").asText().equals("Completed"))
+                .map(run -> run.path("item").asText())
+                .toList();
+        Usage.require(!items.isEmpty(), "--failed: no item of " + task.name() + " has failed");
+        return items;
+    }
+}

@@ -1,0 +1,46 @@
+package io.claudeflow.swarm.jobs.table.runs;
+
+import io.claudeflow.swarm.client.service.MemoryClient;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.memory.StoredText;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/** Reads the texts of items, which the agents have stored, a batch at a time. */
+public record StoredTexts(Memory memory) {
+    public interface Memory {
+        /** The texts of those of the contents that have one. */
+        Map<String, String> read(List<String> contents) throws InterruptedException;
+    }
+
+    /** How many texts could not be read, and why. */
+    public record Loss(int count, String reason) {}
+
+    public static StoredTexts in(Supplier<MemoryClient> memory) {
+        return new StoredTexts(contents -> memory.get().texts(StoredText.NAMESPACE, contents));
+    }
+
+    /** Gives each content with its text to the reader, on several threads at once. */
+    public Optional<Loss> read(Collection<String> contents, BiConsumer<String, String> reader) throws InterruptedException {
+        var all = List.copyOf(contents);
+        int lost = all.size();
+        for (int from = 0; from < all.size(); from += MemoryClient.MAX_BATCH) {
+            Map<String, String> texts;
+            try {
+                texts = memory.read(all.subList(from, Math.min(all.size(), from + MemoryClient.MAX_BATCH)));
+            } catch (SwarmException e) {
+                return Optional.of(new Loss(lost, "their text cannot be read: " + e.getMessage()));
+            }
+            lost -= texts.size();
+            texts.entrySet().parallelStream().forEach(one -> reader.accept(one.getKey(), one.getValue()));
+        }
+        return lost == 0
+                ? Optional.empty()
+                : Optional.of(new Loss(lost, "the shared memory lacks their text. It keeps that after a"
+                        + " run with sources, as long as it has room"));
+    }
+}
