@@ -3,17 +3,12 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.6.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>swarm-compat</artifactId>
-  <description>Compares the public types, gRPC messages, CRDs and OpenAPI files with those of the supported releases.</description>
+  <description>Compares the CRDs, the HTTP and gRPC APIs and the addresses of the event bus with those of the last release.</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
   </properties>
   <dependencies>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-api</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-autoscaling</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><scope>test</scope></dependency>

@@ -98,7 +98,7 @@ class ManualTest {
     void everyPageThatTheProductNamesExists() {
         var dead = new ArrayList<String>();
         int seen = 0;
-        // The baselines of qa/compat have the texts of earlier releases.
+        // The baseline of qa/compat has the texts of the last release.
         for (var file : FILES.stream()
                 .filter(one -> !isPage(one) && !one.startsWith(ROOT.resolve("qa/compat")))
                 .toList()) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The comparisons of CRDs, OpenAPI files and proto files. Each row replaces a text of the document, and names the finding, if any. */
+/** The comparisons of CRDs, OpenAPI files, AsyncAPI files and proto files. Each row replaces a text of the document, and names the finding, if any. */
 class DocumentsTest {
     private static final String CRD = """
             spec:
@@ -44,6 +44,14 @@ class DocumentsTest {
             components:
               schemas:
                 NewJob: {properties: {name: {maxLength: 9}, next: {$ref: '#/components/schemas/NewJob'}}}
+            """;
+    private static final String ASYNC_API = """
+            channels:
+              run: {address: jobs.run, messages: {request: {payload: {properties: {name: {maxLength: 9}}}}}}
+              events: {address: jobs.events, messages: {event: {payload: {required: [id]}}}}
+            operations:
+              run: {action: receive, channel: {$ref: '#/channels/run'}, reply: {}}
+              events: {action: send, channel: {$ref: '#/channels/events'}}
             """;
     private static final String PROTO = """
             package: "p"
@@ -123,6 +131,20 @@ class DocumentsTest {
     void grpcProtocols(String old, String replacement, @Nullable String finding) throws IOException {
         assertFinds("grpc p.", finding, PROTO, old, replacement,
                 (text, surface) -> GrpcProtocols.read(TextFormat.parse(text, FileDescriptorProto.class), surface));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            maxLength: 9   | maxLength: 10 |
+            [id]           | [id, time]    |
+            jobs.run       | jobs.start    | receive jobs.run: was removed
+            ', reply: {}'  | ''            | receive jobs.run: no longer has a reply
+            maxLength: 9   | maxLength: 8  | receive jobs.run body.name: maxLength was narrowed from 9 to 8
+            required: [id] | required: []  | send jobs.events body: no longer has the required field id
+            """)
+    void busAddresses(String old, String replacement, @Nullable String finding) throws IOException {
+        assertFinds("bus ", finding, ASYNC_API, old, replacement,
+                (text, surface) -> BusAddresses.read(PublicApi.YAML.readTree(text), surface));
     }
 
     private static void assertFinds(String prefix, @Nullable String finding, String document, String old,

@@ -5,7 +5,7 @@ import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 
-/** Reads the messages and services of a proto file. They determine the public types that protoc generates, and the bytes on the wire. */
+/** Reads the messages and services of a proto file. They determine the types that protoc generates, and the bytes on the wire. */
 final class GrpcProtocols {
     private GrpcProtocols() {}
 

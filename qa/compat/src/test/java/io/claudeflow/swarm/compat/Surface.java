@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The elements of an API, such as types, methods and fields, each with its traits. The name of a nested element begins with that of its
+ * The elements of an API, such as operations, messages and fields, each with its traits. The name of a nested element begins with that of its
  * owner. As text, each element is one line: its name and its traits, separated by tabs.
  */
 final class Surface {

@@ -1,5 +1,5 @@
 /**
- * Compares the public API with the baselines of the supported releases. Each part of the API is read into a {@code Surface}, a list of
+ * Compares the public API with the baseline of the last release. Each part of the API is read into a {@code Surface}, a list of
  * elements with their traits, so that one {@code Comparison} serves all parts. Only tests call it, on one thread.
  */
 @NullMarked
