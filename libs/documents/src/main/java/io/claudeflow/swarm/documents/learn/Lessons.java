@@ -49,22 +49,22 @@ public final class Lessons {
 
     private Optional<Proposal> vote(Outline document, List<SimilarDocuments.Match> similar, String pointer,
             JsonNode given) {
-        var ballot = new Ballot(given);
+        var votes = new ValueVotes(given);
         int left = MAX_VOTERS;
         for (var match : similar) {
             double weight = Math.pow(match.similarity(), WEIGHT_EXPONENT);
-            if (left == 0 || ballot.keepsGiven(left * weight)) {
+            if (left == 0 || votes.keepsGiven(left * weight)) {
                 break;
             }
             var place = places.computeIfAbsent(match.document(), this::read).get(pointer);
             var lesson = lessons.get(match.document());
             var confirmed = place == null ? null : lesson.values().get(pointer);
             if (place != null && confirmed != null) {
-                ballot.add(place.kind(), place.in(document, match, confirmed, given), lesson.item(), weight);
+                votes.add(place.kind(), place.in(document, match, confirmed, given), lesson.item(), weight);
                 left--;
             }
         }
-        return ballot.winner();
+        return votes.winner();
     }
 
     private Map<String, FieldPlace> read(int document) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Counts the votes of similar documents on one value of an answer. */
-final class Ballot {
+final class ValueVotes {
     /** The model's value stands if it has this share of the winner's votes. */
     private static final double SUPPORT = 0.6;
     private static final Comparator<Votes> ORDER = Comparator.<Votes>comparingDouble(votes -> votes.weight)
@@ -28,7 +28,7 @@ final class Ballot {
         }
     }
 
-    Ballot(JsonNode given) {
+    ValueVotes(JsonNode given) {
         this.given = new Votes(new Lessons.Proposal(given, "", ""));
     }
 
