@@ -76,7 +76,7 @@ class AutoscalerIT {
         assertThrows(SwarmException.class, this::decide, "no load has been heard yet");
 
         bus.publish(AutoscalerChannels.LOAD, new AutoscalerChannels.Load(UID,
-                new LoadSample(1, 1, 0, 0, 0, 1, 0, List.of(), List.of(new LoadSample.Timing(3, 0, 2.5)), Map.of())));
+                Fixtures.loadSample(1, 1, 0, 0, 0, 1, 0, List.of(), List.of(new LoadSample.Timing(3, 0, 2.5, null)), Map.of())));
         Awaitility.await()
                 .ignoreExceptions()
                 .until(() -> Objects.requireNonNull(decide().forecast()).startSeconds() == 42);
@@ -94,7 +94,7 @@ class AutoscalerIT {
         return bus
                 .request(AutoscalerChannels.EVALUATE,
                         new AutoscalerChannels.Evaluate(UID, POLICY,
-                                new Fleet(3, 3, 0, 1, Map.of(), Map.of(), false, null)),
+                                new Fleet(3, 3, 0, 1, Map.of(), Map.of(), false, null), null),
                         TraceContext.unsampled())
                 .await();
     }

@@ -52,7 +52,7 @@ final class LeaderWarmup {
 
     private static void messages() {
         var request = new HivemindCommand.Request(NAME, 1L, new HivemindCommand.SubmitTask(NAME, TaskOrigin.KUBERNETES,
-                NAME, NAME, NAME, 1, spec(), ""));
+                NAME, NAME, NAME, 1, spec(), "", ""));
         travel(request, HivemindCommand.Request.class);
         travel(new HivemindCommand.Request(NAME, 1L, new HivemindCommand.TailTasks(1, 1, Duration.ZERO)),
                 HivemindCommand.Request.class);

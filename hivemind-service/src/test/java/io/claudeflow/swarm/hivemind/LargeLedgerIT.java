@@ -63,7 +63,7 @@ class LargeLedgerIT {
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
                 .until(() -> Future.all(IntStream.range(from, from + TOGETHER)
-                        .mapToObj(n -> swarm.request(new HivemindCommand.SubmitTask(uid(n), TaskOrigin.KUBERNETES, "ns",
+                        .mapToObj(n -> swarm.request(Fixtures.submitTask(uid(n), TaskOrigin.KUBERNETES, "ns",
                                 "task-" + n, "", 1, Samples.SPEC, "")))
                         .toList()).await().list().stream().noneMatch(HivemindReply.NotLeader.class::isInstance));
     }

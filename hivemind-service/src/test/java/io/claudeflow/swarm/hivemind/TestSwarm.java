@@ -230,7 +230,7 @@ final class TestSwarm implements AutoCloseable {
     }
 
     HivemindReply submit(String uid, TaskSpec spec) {
-        return ask(new HivemindCommand.SubmitTask(uid, TaskOrigin.KUBERNETES, "ns", "task-" + uid, "", 1, spec, ""));
+        return ask(Fixtures.submitTask(uid, TaskOrigin.KUBERNETES, "ns", "task-" + uid, "", 1, spec, ""));
     }
 
     /** All tasks by UID. */

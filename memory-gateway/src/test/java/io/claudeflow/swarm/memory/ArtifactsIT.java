@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -158,7 +159,7 @@ class ArtifactsIT {
             gateway.artifacts.put("t", new HivemindReply.Artifacts(
                     pieces.stream().map(piece -> new HivemindReply.Artifacts.Archive("label", piece)).toList(),
                     List.of(new StepKey("t", StepKey.SUB + "older", 1)),
-                    List.of(new StepKey("t", StepKey.SUB + "running", 1))));
+                    List.of(new StepKey("t", StepKey.SUB + "running", 1)), List.of()));
 
             assertEquals(List.of("sub.older", "sub.kept", "sub.lost"),
                     Json.MAPPER.readTree(listed(gateway)).findValuesAsText("step"));
@@ -169,7 +170,7 @@ class ArtifactsIT {
             put(gateway, "/sub.running/1/0", "again");
             assertEquals("again", send(gateway, "GET", "/sub.running/1/0", "").body());
 
-            assertEquals(new MemoryReply.Swept(1), gateway.ask(new MemoryCommand.PruneArtifacts("t")));
+            assertEquals(new MemoryReply.Swept(1), gateway.ask(new MemoryCommand.PruneArtifacts("t", Set.of())));
             assertFalse(keys(gateway).toString().contains("outdated"));
             assertEquals("11",
                     gateway.send("GET", "/v1/memory/swarm.artifacts/tasks/t", gateway.tokens.ofUser(), "").body());

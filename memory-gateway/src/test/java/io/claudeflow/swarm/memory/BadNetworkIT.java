@@ -42,7 +42,7 @@ class BadNetworkIT {
                 "no etcd on the PATH or in KUBEBUILDER_ASSETS");
         try (var network = new BadNetwork(); var server = server(backend, folder, network)) {
             network.leadsTo(server.address());
-            var config = new StoreConfig(backend, network.address(), ServerProcess.PASSWORD, DEADLINE);
+            var config = Fixtures.storeConfig(backend, network.address(), ServerProcess.PASSWORD, DEADLINE);
             try (var store = new OpenStore<>((vertx, context) -> store(vertx, context, config))) {
                 var report = writeThroughFaults(store.load(), network);
 

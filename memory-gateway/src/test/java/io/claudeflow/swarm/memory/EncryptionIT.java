@@ -12,7 +12,6 @@ import io.claudeflow.swarm.memory.entry.Labels;
 import io.claudeflow.swarm.memory.entry.Stored;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.DeclaredEntry;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand.KeepEntry;
@@ -58,7 +57,7 @@ class EncryptionIT {
         spy = gateway.agent("demo-spy-0");
         gateway.awaitReady();
         Awaitility.await().until(() -> send("GET", "nothing", spy, "").statusCode() == 404);
-        var config = new StoreConfig(MemoryBackend.REDIS, gateway.redis.address(), ServerProcess.PASSWORD,
+        var config = Fixtures.storeConfig(MemoryBackend.REDIS, gateway.redis.address(), ServerProcess.PASSWORD,
                 Duration.ofSeconds(3));
         backend = new RedisStore(vertx, vertx.getOrCreateContext(), config, new FakeLeadershipLedger(),
                 InstantSource.system());

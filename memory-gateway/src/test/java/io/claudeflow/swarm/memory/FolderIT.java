@@ -246,6 +246,6 @@ class FolderIT {
 
     private static void restore(Swarm swarm, @Nullable FolderRoom room, List<byte[]> pages) {
         var target = new EntryPages(swarm.open.cache, new SavedFiles(room), CLOCK);
-        pages.forEach(page -> swarm.open.ask(() -> target.write(new PartTransfer.Import(0, page, false))));
+        pages.forEach(page -> swarm.open.ask(() -> target.write(new PartTransfer.Import(0, page, false, null, false))));
     }
 }

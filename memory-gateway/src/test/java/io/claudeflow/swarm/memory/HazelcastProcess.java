@@ -3,7 +3,6 @@ package io.claudeflow.swarm.memory;
 import io.claudeflow.swarm.memory.adapter.hazelcast.HazelcastStore;
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.Main;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
@@ -100,7 +99,7 @@ public final class HazelcastProcess extends ServerProcess {
     /** A gateway's store, connected to these members. */
     public static OpenStore<HazelcastStore> store(List<HazelcastProcess> members) {
         var addresses = members.stream().map(ServerProcess::address).collect(Collectors.joining(","));
-        var config = new StoreConfig(MemoryBackend.HAZELCAST, addresses, PASSWORD, Duration.ofSeconds(5));
+        var config = Fixtures.storeConfig(MemoryBackend.HAZELCAST, addresses, PASSWORD, Duration.ofSeconds(5));
         return new OpenStore<>((vertx, context) -> new HazelcastStore(vertx, context, config, InstantSource.system()));
     }
 

@@ -11,7 +11,6 @@ import io.claudeflow.swarm.memory.entry.Change;
 import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.memory.store.ChangeFeed;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
@@ -28,7 +27,7 @@ public final class OpenMemory implements AutoCloseable {
 
     public OpenMemory(MemoryBackend backend, ServerProcess server) {
         var clock = InstantSource.system();
-        var config = new StoreConfig(backend, server.address(), ServerProcess.PASSWORD, Duration.ofSeconds(20));
+        var config = Fixtures.storeConfig(backend, server.address(), ServerProcess.PASSWORD, Duration.ofSeconds(20));
         store = new OpenStore<>((vertx, context) -> {
             var made = new NearCache(switch (backend) {
                 case REDIS -> new RedisStore(vertx, context, config, new FakeLeadershipLedger(), clock);

@@ -42,12 +42,12 @@ class AnalysisIT {
     }
 
     private static NeuralReply.Patterns patterns(int length, IntToDoubleFunction value) {
-        return (NeuralReply.Patterns) service.ask(new NeuralCommand.FindPatterns(null, series(length, value)));
+        return (NeuralReply.Patterns) service.ask(new NeuralCommand.FindPatterns(null, series(length, value), null));
     }
 
     private static List<float[]> forecast(int length, int horizon, IntToDoubleFunction value) {
         return List.copyOf(((NeuralReply.Quantiles) service
-                .ask(new NeuralCommand.Forecast(null, series(length, value), horizon, new double[]{0.1, 0.5, 0.9})))
+                .ask(new NeuralCommand.Forecast(null, series(length, value), horizon, new double[]{0.1, 0.5, 0.9}, null)))
                 .quantiles()
                 .values());
     }

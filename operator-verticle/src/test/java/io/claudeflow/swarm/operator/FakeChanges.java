@@ -34,7 +34,7 @@ public final class FakeChanges implements MemoryGateway {
         try {
             var bytes = Files.readAllBytes(archive);
             archives.put(new StoredArchive(StoredArchive.CHANGES + step, 1, Math.ceilDiv(bytes.length, PART_BYTES),
-                    bytes.length), bytes);
+                    bytes.length, null, null), bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -299,7 +299,7 @@ final class FakeHivemind {
 
     private static JobAttempt[] jobs(HivemindCommand.SubmitTask submit, int attempt) {
         return submit.spec().place().job()
-                ? new JobAttempt[]{new JobAttempt(new StepKey(submit.taskUid(), "", attempt), false)}
+                ? new JobAttempt[]{new JobAttempt(new StepKey(submit.taskUid(), "", attempt), false, Map.of())}
                 : new JobAttempt[0];
     }
 

@@ -35,14 +35,6 @@ public record StepRequest(String task, String namespace, String taskUid, int att
         environment = Map.copyOf(environment);
     }
 
-    /** For a script. */
-    public StepRequest(String task, String namespace, String taskUid, int attempt, String agent, String script,
-            Map<String, String> parameters, Map<String, String> environment, Limits limits, int lastPercent,
-            String traceparent, ScriptApiAccess scriptApi, StepInputs inputs) {
-        this(task, namespace, taskUid, attempt, agent, script, parameters, environment, limits, lastPercent,
-                traceparent, scriptApi, inputs, null, () -> SecretMask.NONE, AgentFields.NONE);
-    }
-
     /** Hides the secrets in what the step prints. */
     public SecretMask mask() {
         return masks.get();

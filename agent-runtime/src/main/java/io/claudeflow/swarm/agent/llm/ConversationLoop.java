@@ -61,10 +61,6 @@ public final class ConversationLoop {
         boolean takesOver(String text, long inARow);
     }
 
-    public ConversationLoop(Conversation conversation, Assignment work, Model model, Schemas schemas) {
-        this(conversation, work, model, schemas, CutPolicy.ASK_AGAIN);
-    }
-
     public ConversationLoop(Conversation conversation, Assignment work, Model model, Schemas schemas, CutPolicy cuts) {
         this.cuts = cuts;
         this.conversation = conversation;

@@ -237,7 +237,7 @@ public final class ItemRun {
             kept = findFirst(keysOf040, values)
                     .flatMap(old -> EarlierReading.warningsIfUnchanged(name, document, memory::wanted)
                             .map(warnings -> new ItemSettings.Kept(old.result(),
-                                    Stream.concat(old.warnings().stream(), warnings.stream()).toList())));
+                                    Stream.concat(old.warnings().stream(), warnings.stream()).toList(), null)));
         }
         if (kept.isPresent() && changed != null) {
             EarlierReading.warningIfChanged(name, changed, model.context(), memory::wanted)

@@ -112,7 +112,7 @@ final class Bookkeeper implements ListCalls.Host, PartReader.Host {
         var text = new StringBuilder("Extract the fields.\n\n");
         blocks.forEach((name, value) -> text.append(PromptData.block(name, value)).append("\n\n"));
         return new Entry.Prompt(ModelApi.CHAT, "",
-                text + PromptData.block("item", data == null ? document : data.text()) + "\n\nSchema: " + wanted);
+                text + PromptData.block("item", data == null ? document : data.text()) + "\n\nSchema: " + wanted, null);
     }
 
     @Override

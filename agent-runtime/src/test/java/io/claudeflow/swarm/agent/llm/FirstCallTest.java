@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.adapter.schema.JsonSchemas;
+import io.claudeflow.swarm.agent.llm.ConversationLoop.CutPolicy;
 import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
@@ -31,7 +33,7 @@ class FirstCallTest {
     private static final JsonNode REQUEST = World.json("{'messages':[],'response_format':{'type':'json_schema'}}");
 
     private static Entry.Prompt prompt(ModelApi api, @Nullable String options, String schema) {
-        var model = new AgentModel(new AgentModel.Choice("p", "m", api, options), null, null, List.of(), null);
+        var model = Fixtures.agentModel(new AgentModel.Choice("p", "m", api, options), null, null, List.of(), null);
         return Prompts.of(model, "specialist", "Count.", Map.of(), World.json(schema), Prompts.Work.WITHOUT_TOOLS);
     }
 
@@ -40,7 +42,7 @@ class FirstCallTest {
         var work = new Assignment(prompt(world.api, options, schema), List.of(), World.json(schema), 40, null,
                 PauseEnd.getDefaultInstance(), false, null, "", false);
         assertEquals(new ConversationLoop.Answered(ANSWER),
-                new ConversationLoop(new Conversation(world, null), work, world, new JsonSchemas()).run(_ -> {}));
+                new ConversationLoop(new Conversation(world, null), work, world, new JsonSchemas(), CutPolicy.ASK_AGAIN).run(_ -> {}));
         return world.requests.stream().map(request -> request.has(Dialect.of(world.api).formatField())).toList();
     }
 
@@ -142,7 +144,7 @@ class FirstCallTest {
                 PauseEnd.getDefaultInstance(), false, null, "", false);
         var world = new World(first, second);
         assertEquals(new ConversationLoop.Answered(result),
-                new ConversationLoop(new Conversation(world, null), work, world, new ItemSchemas(new JsonSchemas()))
+                new ConversationLoop(new Conversation(world, null), work, world, new ItemSchemas(new JsonSchemas()), CutPolicy.ASK_AGAIN)
                         .run(_ -> {}));
         assertEquals(2, world.requests.size());
         assertThrows(NoAnswerException.class, () -> run(new World("{\"n\":12}"), null, schema));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.agent.adapter.schema.JsonSchemas;
+import io.claudeflow.swarm.agent.llm.ConversationLoop.CutPolicy;
 import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
@@ -45,12 +46,12 @@ class PartReaderTest implements PartReader.Host {
     @Override
     public Entry.Prompt prompt(Document data, boolean ofNotes) {
         return new Entry.Prompt(ModelApi.CHAT, "",
-                "Add.\n\n" + PromptData.block("item", ((Document.Text) data).text()));
+                "Add.\n\n" + PromptData.block("item", ((Document.Text) data).text()), null);
     }
 
     @Override
     public Entry.Prompt partPrompt(Document data, boolean ofNotes, String label) {
-        return new Entry.Prompt(ModelApi.CHAT, "", prompt(data, ofNotes).text() + "\n" + label);
+        return new Entry.Prompt(ModelApi.CHAT, "", prompt(data, ofNotes).text() + "\n" + label, null);
     }
 
     @Override
@@ -94,7 +95,7 @@ class PartReaderTest implements PartReader.Host {
         return new PartReader(conversation, this, context).run(text, (prompt, _, splits) -> {
             var work = new Assignment(prompt, List.of(), null, 5, context, PauseEnd.getDefaultInstance(), false, null,
                     "", splits);
-            return ((ConversationLoop.Answered) new ConversationLoop(conversation, work, model(null), new JsonSchemas())
+            return ((ConversationLoop.Answered) new ConversationLoop(conversation, work, model(null), new JsonSchemas(), CutPolicy.ASK_AGAIN)
                     .run(_ -> {})).text();
         });
     }

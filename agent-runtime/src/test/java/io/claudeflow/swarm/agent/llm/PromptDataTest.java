@@ -37,7 +37,7 @@ class PromptDataTest {
 
     @Test
     void aPromptIsShortenedToWhatCanBeStored() {
-        var prompt = new Entry.Prompt(ModelApi.CHAT, "system", TASK);
+        var prompt = new Entry.Prompt(ModelApi.CHAT, "system", TASK, null);
 
         assertEquals(prompt, PromptData.storable(prompt, 100_000));
         assertEquals(19_000, HeadAndTail.length(Json.write(PromptData.storable(prompt, 20_000))), 1_000);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PromptsTest {
     private static Entry.Prompt prompt(@Nullable String pattern, int repetition, String task,
             Map<String, String> data) {
-        var model = new AgentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null), null, null, List.of(),
+        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null), null, null, List.of(),
                 pattern);
         return Prompts.of(Prompts.repeated(model, repetition), "coder", task, data, null, Prompts.Work.ON_CODE);
     }

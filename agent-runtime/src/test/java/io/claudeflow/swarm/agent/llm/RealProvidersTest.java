@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
@@ -117,7 +118,7 @@ class RealProvidersTest {
 
     @Test
     void aPlainQuestionHasNoSystemPrompt() {
-        var model = new AgentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null), null, null, List.of(), null);
+        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null), null, null, List.of(), null);
         assertEquals("",
                 Prompts.of(model, "specialist", "What is the capital of France?", Map.of(), null,
                         Prompts.Work.WITHOUT_TOOLS).system());

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.agent.adapter.schema.JsonSchemas;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
+import io.claudeflow.swarm.agent.llm.ConversationLoop.CutPolicy;
 import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.mesh.agent.v1.Pause;
@@ -91,7 +92,7 @@ final class World implements ConversationStore, Model {
                                 tool("delegate", false)),
                         answer == null ? null : json(answer), turns, context, pauseEnd, retried, attachment,
                         checkReport, false);
-                var loop = new ConversationLoop(new Conversation(this, checkpoint), work, this, new JsonSchemas());
+                var loop = new ConversationLoop(new Conversation(this, checkpoint), work, this, new JsonSchemas(), CutPolicy.ASK_AGAIN);
                 var end = loop.run(_ -> {});
                 while (expectsPatch && effects.keySet().stream().noneMatch(effect -> effect.startsWith("write"))
                         && loop.remindOfPatch(_ -> {})) {

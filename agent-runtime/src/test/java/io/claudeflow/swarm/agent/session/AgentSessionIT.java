@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.adapter.grpc.GrpcGateway;
 import io.claudeflow.swarm.agent.artifact.ArtifactStore;
 import io.claudeflow.swarm.agent.executor.llm.ModelLookup;
-import io.claudeflow.swarm.agent.executor.shell.ShellConfig;
 import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
 import io.claudeflow.swarm.agent.knowledge.FindingStore;
 import io.claudeflow.swarm.agent.result.LongResults;
@@ -71,7 +71,7 @@ class AgentSessionIT {
         gateway = new TestGateway(vertx);
         token = Files.writeString(folder.resolve("token"), "first-token\n");
         var workspace = folder.resolve("steps");
-        var config = new ShellConfig(workspace, "/usr/local/bin:/usr/bin:/bin", "C.UTF-8", "coder", Optional.empty(),
+        var config = Fixtures.shellConfig(workspace, "/usr/local/bin:/usr/bin:/bin", "C.UTF-8", "coder", Optional.empty(),
                 Map.of(), Volumes.none());
         session = new AgentSession(context, new SessionConfig(token, "test", false, LeaseClock.OWN_PROCESS),
                 own -> new GrpcGateway(own, HostAndPort.create("127.0.0.1", gateway.port()), Certificates.NONE),

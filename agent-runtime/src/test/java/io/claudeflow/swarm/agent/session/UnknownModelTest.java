@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.llm.ModelLookup;
 import io.claudeflow.swarm.agent.llm.Model;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** How a step ends whose model the gateway does not know. */
 class UnknownModelTest {
-    private static final AgentModel OWN = new AgentModel(new AgentModel.Choice("p", "own", ModelApi.CHAT, null), null,
+    private static final AgentModel OWN = Fixtures.agentModel(new AgentModel.Choice("p", "own", ModelApi.CHAT, null), null,
             "Be brief.", List.of(), null);
     private static final Model.Answer UNKNOWN = new Model.Answer(404, "{\"error\": {\"message\": \"it has strong\"}}",
             0);

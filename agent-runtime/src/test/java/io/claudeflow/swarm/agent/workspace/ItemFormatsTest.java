@@ -34,7 +34,7 @@ class ItemFormatsTest {
                 StepItem.read("2", ItemSettings.of("").each(), upload).text());
         assertEquals("{\"City\":\"City\",\"Zip code\":\"Zip code\"}",
                 Objects.requireNonNull(upload.get(ItemSettings.COLUMNS)).text("", 100));
-        assertEquals(new ItemSettings.Kept("50667", List.of()),
+        assertEquals(new ItemSettings.Kept("50667", List.of(), null),
                 Json.read(Files.readString(GOLDEN.resolve("kept-result-1-plain.json")), ItemSettings.Kept.class));
     }
 
@@ -47,7 +47,7 @@ class ItemFormatsTest {
 
     @Test
     void theFirstFormOfAKeptResultIsRead() throws IOException {
-        assertEquals(new ItemSettings.Kept("42", List.of("cut")),
+        assertEquals(new ItemSettings.Kept("42", List.of("cut"), null),
                 Json.read(Files.readString(GOLDEN.resolve("kept-result-1.json")), ItemSettings.Kept.class));
     }
 }

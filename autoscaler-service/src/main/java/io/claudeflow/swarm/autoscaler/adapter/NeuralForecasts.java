@@ -37,7 +37,7 @@ public record NeuralForecasts(Vertx vertx, Bus bus, String clusterUid, Autoscale
                         Objects.requireNonNullElse(prediction.model(), DeclaredModel.SWARM_LOAD),
                         new NeuralCommand.Series.Values(series),
                         Math.ceilDiv(last.horizonSeconds(), Forecaster.STEP),
-                        Arrays.stream(levels).distinct().toArray()))
+                        Arrays.stream(levels).distinct().toArray(), null))
                 .compose(command -> bus.requestAny(NeuralChannels.SERVICE,
                         new NeuralCommand.Request(clusterUid, command),
                         TraceContext.unsampled(), Duration.ofSeconds(Forecaster.STEP)))

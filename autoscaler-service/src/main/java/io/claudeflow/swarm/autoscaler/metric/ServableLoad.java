@@ -28,7 +28,7 @@ public record ServableLoad(Set<String> agentTypes) {
                         .filter(step -> step.awaits() == null || agentTypes.contains(step.awaits()))
                         .toList(),
                 sample.ends(),
-                sample.agentTypes(), queues);
+                sample.agentTypes(), queues, false);
     }
 
     /** A sentence for each of the first types that steps wait for in vain. */

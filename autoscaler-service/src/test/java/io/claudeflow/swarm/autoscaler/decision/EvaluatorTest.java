@@ -3,10 +3,10 @@ package io.claudeflow.swarm.autoscaler.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.autoscaler.Fixtures;
 import io.claudeflow.swarm.autoscaler.forecast.Quantiles;
 import io.claudeflow.swarm.autoscaler.metric.Reading;
 import io.claudeflow.swarm.mesh.autoscaler.Fleet;
-import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import java.util.List;
@@ -40,7 +40,7 @@ class EvaluatorTest {
 
     private static ScalingDecision decide(Evaluator by, int now, int queued, ScalingPolicy policy, Fleet fleet) {
         by.observe(now,
-                new LoadSample(0, queued + 2, queued, 2, queued, 0, 0, List.of(), List.of(), Map.of("analyst", 1)));
+                Fixtures.loadSample(0, queued + 2, queued, 2, queued, 0, 0, List.of(), List.of(), Map.of("analyst", 1)));
         return by.decide(now, policy, fleet);
     }
 
@@ -72,7 +72,7 @@ class EvaluatorTest {
     @ParameterizedTest
     @CsvSource({"analyst, 2, 9", "'', 5, 5", "analyst, 3, 3", "codr, 2, 3"})
     void aConsensusTaskGetsTheSizeThatHasItsVotersIfThereIsOne(String type, int voters, int size) {
-        evaluator.observe(0, new LoadSample(0, 0, 0, 0, 1, 0, 0, List.of(), List.of(), Map.of(type, voters)));
+        evaluator.observe(0, Fixtures.loadSample(0, 0, 0, 0, 1, 0, 0, List.of(), List.of(), Map.of(type, voters)));
 
         assertEquals(size,
                 evaluator

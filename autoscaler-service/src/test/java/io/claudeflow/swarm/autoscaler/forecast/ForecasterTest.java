@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.autoscaler.Fixtures;
 import io.claudeflow.swarm.mesh.autoscaler.Fleet;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
@@ -22,7 +23,7 @@ class ForecasterTest {
     }
 
     private static LoadSample load(double steps) {
-        return new LoadSample(1, steps, 0, (int) steps, 0, 1, 0, List.of(), List.of(new LoadSample.Timing(3, 0, 3)),
+        return Fixtures.loadSample(1, steps, 0, (int) steps, 0, 1, 0, List.of(), List.of(new LoadSample.Timing(3, 0, 3, null)),
                 Map.of());
     }
 
@@ -56,8 +57,8 @@ class ForecasterTest {
         var punctual = new ErrorBudget();
         var late = new ErrorBudget();
         for (int now = 0; now < 1_000; now++) {
-            punctual.observe(List.of(new LoadSample.Timing(1, 0, 1)));
-            late.observe(List.of(new LoadSample.Timing(9, now % 20 == 0 ? 8 : 0, 1)));
+            punctual.observe(List.of(new LoadSample.Timing(1, 0, 1, null)));
+            late.observe(List.of(new LoadSample.Timing(9, now % 20 == 0 ? 8 : 0, 1, null)));
         }
         assertTrue(late.nines(20) > punctual.nines(20) && punctual.nines(60) > punctual.nines(20));
     }

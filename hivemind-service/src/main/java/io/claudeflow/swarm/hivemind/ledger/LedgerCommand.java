@@ -130,19 +130,7 @@ public sealed interface LedgerCommand {
     * @param output null: the agent has reported none
      */
     record StepFinished(StepKey step, String agentUid, Ending ending, int exitCode, String value, boolean truncated,
-            long durationMillis, String message, String digest, @Nullable StepOutput output) implements LedgerCommand {
-        /** Without output. */
-        public StepFinished(StepKey step, String agentUid, Ending ending, int exitCode, String value, boolean truncated,
-                long durationMillis, String message, String digest) {
-            this(step, agentUid, ending, exitCode, value, truncated, durationMillis, message, digest, null);
-        }
-
-        /** For a step whose answer is not voted on. */
-        public StepFinished(StepKey step, String agentUid, Ending ending, int exitCode, String value, boolean truncated,
-                long durationMillis, String message) {
-            this(step, agentUid, ending, exitCode, value, truncated, durationMillis, message, "");
-        }
-    }
+            long durationMillis, String message, String digest, @Nullable StepOutput output) implements LedgerCommand {}
 
     /** The agent does not take the step now. Costs no retry. */
     record RejectStep(StepKey step, String agentUid, String reason) implements LedgerCommand {}
@@ -235,27 +223,6 @@ public sealed interface LedgerCommand {
 
         public boolean needsBaselineLevel() {
             return reopensVote || !corrections.isEmpty();
-        }
-
-        /** Results that are kept for reuse stay valid. */
-        public Rerun(String taskUid, long generation, boolean all, Map<String, String> parameters, List<String> again,
-                @Nullable TaskBudget budget, Map<String, String> corrections, boolean reopensVote) {
-            this(taskUid, generation, all, parameters, again, budget, corrections, reopensVote, List.of());
-        }
-
-        /** The scripts stay. */
-        public Rerun(String taskUid, long generation, boolean all, Map<String, String> parameters, List<String> again,
-                @Nullable TaskBudget budget) {
-            this(taskUid, generation, all, parameters, again, budget, Map.of(), false);
-        }
-
-        /** The budget stays. */
-        public Rerun(String taskUid, long generation, boolean all, Map<String, String> parameters, List<String> again) {
-            this(taskUid, generation, all, parameters, again, null);
-        }
-
-        public Rerun(String taskUid, long generation, boolean all, Map<String, String> parameters) {
-            this(taskUid, generation, all, parameters, List.of());
         }
     }
 

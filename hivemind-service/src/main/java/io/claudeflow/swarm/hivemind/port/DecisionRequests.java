@@ -65,12 +65,7 @@ public interface DecisionRequests {
      * @param left until its deadline; null: it has none
      */
     record Seen(Decision decision, @Nullable Duration left, List<VoteSummary.Candidate> candidates,
-            @Nullable String baseline) {
-        /** Of a decision that is not about patches. */
-        public Seen(Decision decision, @Nullable Duration left) {
-            this(decision, left, List.of(), null);
-        }
-    }
+            @Nullable String baseline) {}
 
     /**
      * A vote.

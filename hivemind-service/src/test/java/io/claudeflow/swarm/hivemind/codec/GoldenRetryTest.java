@@ -4,13 +4,13 @@ import static io.claudeflow.swarm.hivemind.codec.GoldenTest.bytes;
 import static io.claudeflow.swarm.hivemind.codec.GoldenTest.golden;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.rules.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class GoldenRetryTest {
     @Test
     void theMarkOfAFreshStepIsInTheLogAndInTheSnapshot() throws IOException {
-        var each = new Subtask("each", ":", List.of(), null, null, List.of("a"), 0, false);
+        var each = Fixtures.subtask("each", ":", List.of(), null, null, List.of("a"), 0, false);
         var key = new StepKey("t", "sub/each/0", 1);
         var paths = List.of(key.path());
         var entry = new LedgerEntry(7, 1, 1, 1, 1, List.of(
@@ -33,7 +33,7 @@ class GoldenRetryTest {
                 Samples.submit("t", TaskOrigin.KUBERNETES,
                         TaskSpec.builder().workflow(new Workflow(List.of(each), true)).build()),
                 new LedgerCommand.Assign(key, Samples.assignment("a")),
-                new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, ""),
+                Fixtures.stepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, ""),
                 new LedgerCommand.Rerun("t", 2, false, Map.of(), paths, null, Map.of(), false, paths)));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-7-fresh.bin", EntryCodec.write(entry)))));
 

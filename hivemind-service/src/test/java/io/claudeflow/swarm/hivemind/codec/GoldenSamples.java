@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.codec;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.Ballot;
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Question;
@@ -38,7 +39,6 @@ import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
-import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -70,8 +70,8 @@ final class GoldenSamples {
             .timeouts(new Timeouts(null, null, Duration.ofSeconds(60), null, null, Duration.ZERO))
             .build();
     private static final Workflow FLOW = new Workflow(
-            List.of(new Subtask("a", "echo a", List.of(), null, null, List.of("x", "y"), 1, true),
-                    new Subtask("b", "echo b", List.of("a"), "coder", "true", List.of(), 0, false)),
+            List.of(Fixtures.subtask("a", "echo a", List.of(), null, null, List.of("x", "y"), 1, true),
+                    Fixtures.subtask("b", "echo b", List.of("a"), "coder", "true", List.of(), 0, false)),
             false);
     private static final Task.About ABOUT = about("", SPEC);
 
@@ -129,7 +129,7 @@ final class GoldenSamples {
                 new LedgerCommand.Ack(List.of(new Ack("task-1", 8))), new LedgerCommand.BeginDrain(30_000, "deleted"),
                 new LedgerCommand.Tick()));
         for (var ending : EnumSet.range(LedgerCommand.Ending.SUCCEEDED, LedgerCommand.Ending.NOT_STARTED)) {
-            commands.add(new LedgerCommand.StepFinished(STEP, "agent-1", ending, 2, "out", true, 12, "said"));
+            commands.add(Fixtures.stepFinished(STEP, "agent-1", ending, 2, "out", true, 12, "said"));
         }
         return commands;
     }
@@ -160,7 +160,7 @@ final class GoldenSamples {
         }
         commands.add(new LedgerCommand.Elect("task-1", RULES, VOTERS));
         commands.add(
-                new LedgerCommand.StepFinished(STEP, "agent-1", LedgerCommand.Ending.SUCCEEDED, 0, "out", false, 12,
+                Fixtures.stepFinished(STEP, "agent-1", LedgerCommand.Ending.SUCCEEDED, 0, "out", false, 12,
                         "said", "digest"));
         for (var strategy : Strategy.values()) {
             commands.add(new LedgerCommand.Submit(

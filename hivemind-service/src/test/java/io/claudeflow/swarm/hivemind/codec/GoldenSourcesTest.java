@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.codec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
@@ -13,7 +14,6 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.mesh.hivemind.ItemSources;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
@@ -46,7 +46,7 @@ class GoldenSourcesTest {
 
     @Test
     void theLedgerHasThemWithTheOutputOfEachItem() throws IOException {
-        var each = new Subtask("each", "Read it.", List.of(), null, null, List.of("a", "b", "c"), 0, false);
+        var each = Fixtures.subtask("each", "Read it.", List.of(), null, null, List.of("a", "b", "c"), 0, false);
         var spec = TaskSpec.builder()
                 .executor("llm")
                 .agentFields("{\"each\":{\"sources\":true}}")

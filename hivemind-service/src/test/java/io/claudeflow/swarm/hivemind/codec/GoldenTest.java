@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.codec.v1.EntryRecord;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
@@ -64,11 +65,11 @@ class GoldenTest {
             Samples.submit("t", TaskOrigin.KUBERNETES, TaskSpec.builder()
                     .executor("llm")
                     .script("ask")
-                    .llm(new LlmSettings(List.of("docs"), List.of("docs.delete"), "{}", 1_000L, 7))
+                    .llm(new LlmSettings(List.of("docs"), List.of("docs.delete"), "{}", 1_000L, 7, List.of(), null))
                     .build()),
             Samples.submit("u", TaskOrigin.KUBERNETES, TaskSpec.shell("")
                     .with(new Workflow(
-                            List.of(new Subtask("p", "ask", List.of(), null, null, List.of(), 0, false, "llm", "{}")),
+                            List.of(new Subtask("p", "ask", List.of(), null, null, List.of(), 0, false, "llm", "{}", null, false)),
                             true))),
             new LedgerCommand.Assign(FIRST, Samples.assignment("a")),
             new LedgerCommand.CountUsage(11, "t", new TokenUsage(1, 30, 20, 5), 86_400_000),
@@ -122,16 +123,16 @@ class GoldenTest {
                     .artifacts(List.of("out"))
                     .referencedVariables(List.of("TOKEN"))
                     .workflow(new Workflow(
-                            List.of(new Subtask("list", "ls", List.of(), null, null, List.of(), 0, false),
-                                    new Subtask("each", "wc", List.of(), null, null, List.of(), 0, false).from("list")),
+                            List.of(Fixtures.subtask("list", "ls", List.of(), null, null, List.of(), 0, false),
+                                    Fixtures.subtask("each", "wc", List.of(), null, null, List.of(), 0, false).from("list")),
                             true))
                     .build()),
             new LedgerCommand.Assign(new StepKey("t", "sub/list", 1), Samples.assignment("a")),
-            new LedgerCommand.StepFinished(new StepKey("t", "sub/list", 1), "a", LedgerCommand.Ending.SUCCEEDED, 0,
+            Fixtures.stepFinished(new StepKey("t", "sub/list", 1), "a", LedgerCommand.Ending.SUCCEEDED, 0,
                     "x\ny", false, 7, ""),
             new LedgerCommand.ListItems("t", "each", List.of("x", "y")),
             new LedgerCommand.Cancel("t", "stop"),
-            new LedgerCommand.Rerun("t", 2, false, Map.of("file", "b"))));
+            new LedgerCommand.Rerun("t", 2, false, Map.of("file", "b"), List.of(), null, Map.of(), false, List.of())));
 
     @Test
     void rerunsAndListedItemsNeedLevel6() throws IOException {
@@ -158,7 +159,7 @@ class GoldenTest {
                         new LedgerCommand.Assign(key, Samples.assignment("a")),
                         new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, "",
                                 "", output),
-                        new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of("")),
+                        new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of(""), null, Map.of(), false, List.of()),
                         new LedgerCommand.Evict(List.of("a"))));
     }
 
@@ -232,7 +233,7 @@ class GoldenTest {
     }
 
     private static LedgerEntry submission(int items) {
-        var subtask = new Subtask("p", ":", List.of(), null, null, Collections.nCopies(items, "i"), 0, false);
+        var subtask = Fixtures.subtask("p", ":", List.of(), null, null, Collections.nCopies(items, "i"), 0, false);
         var spec = TaskSpec.shell("").with(new Workflow(List.of(subtask), true));
         return new LedgerEntry(4, 1, 1, 1, 1, List.of(Samples.submit("t", TaskOrigin.KUBERNETES, spec)));
     }
@@ -346,10 +347,10 @@ class GoldenTest {
     @Test
     void aChangedBudgetAndTheCostOfAModel() throws IOException {
         var usage = new TokenUsage(1, 30, 20, 5);
-        var update = new LedgerCommand.Update("t", 2, false, 50, null, new TaskBudget(9_000L, null));
-        var rerun = new LedgerCommand.Rerun("t", 3, false, Map.of(), List.of(), TaskBudget.NONE);
+        var update = new LedgerCommand.Update("t", 2, false, 50, null, new TaskBudget(9_000L, null, null));
+        var rerun = new LedgerCommand.Rerun("t", 3, false, Map.of(), List.of(), TaskBudget.NONE, Map.of(), false, List.of());
         var entry = new LedgerEntry(7, 1, 1, 1, 1, List.of(update, rerun, new LedgerCommand.CountUsage(1, "t", usage, 0,
-                List.of(new ModelUsage("m", usage, new BigDecimal("0.00012"))))));
+                List.of(new ModelUsage("m", usage, new BigDecimal("0.00012"), CostBasis.NONE)))));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-7-budgets.bin", EntryCodec.write(entry)))));
         assertEquals(List.of(7, 7), List.of(FeatureLevels.level(update), FeatureLevels.level(rerun)));
     }

@@ -4,6 +4,7 @@ import static io.claudeflow.swarm.hivemind.codec.GoldenTest.bytes;
 import static io.claudeflow.swarm.hivemind.codec.GoldenTest.golden;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
@@ -83,10 +84,10 @@ class GoldenVotesTest {
                 new LedgerCommand.Elect("t", rules, PatchSettings.electorate(rules)),
                 new LedgerCommand.Assign(candidate, Samples.assignment("a")),
                 new LedgerCommand.StepCheckpoint(candidate, "a", 1, Blob.of(new byte[1])),
-                new LedgerCommand.StepFinished(candidate, "a", LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, ""),
+                Fixtures.stepFinished(candidate, "a", LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, ""),
                 new LedgerCommand.Assign(check, Samples.assignment("a")),
-                new LedgerCommand.StepFinished(check, "a", LedgerCommand.Ending.FAILED, 1, "red", false, 7, ""),
-                new LedgerCommand.Rerun("other", 2, false, Map.of(), List.of(), null, Map.of("repairs", "1"), true)));
+                Fixtures.stepFinished(check, "a", LedgerCommand.Ending.FAILED, 1, "red", false, 7, ""),
+                Fixtures.rerun("other", 2, false, Map.of(), List.of(), null, Map.of("repairs", "1"), true)));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-9.bin", EntryCodec.write(entry)))));
         assertEquals(2, entry.commands().stream().filter(command -> FeatureLevels.level(command) == 9).count());
         var ledger = new Ledger(LedgerImage.empty(1));
@@ -121,7 +122,7 @@ class GoldenVotesTest {
             commands.add(new LedgerCommand.StepCheckpoint(key, "a", 1, Blob.of(new byte[1])));
             commands.add(
                     new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, "", "",
-                            new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "",
+                            Fixtures.stepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "",
                                     false, tests)));
         }
         var entry = new LedgerEntry(10, 1, 1, 1, 1, commands);
@@ -166,7 +167,7 @@ class GoldenVotesTest {
             commands.add(new LedgerCommand.Assign(key, Samples.assignment("a")));
             commands.add(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 1, "x", false, 7, "",
                     path.equals("review/0") ? "Objected: It returns 12." : "",
-                    new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "", false,
+                    Fixtures.stepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "", false,
                             tests)));
         }
         var entry = new LedgerEntry(11, 1, 1, 1, 1, commands);
@@ -187,7 +188,7 @@ class GoldenVotesTest {
         for (var dropped : List.of("removes `tax` from cart.py", "")) {
             commands.add(new LedgerCommand.StepFinished(new StepKey("t", "candidate/0", 1), "a",
                     LedgerCommand.Ending.SUCCEEDED, 0, "x", false, 7, "", "",
-                    new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "", false,
+                    Fixtures.stepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "", false,
                             new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), "", "", "", "", dropped))));
         }
         var entry = new LedgerEntry(2, 1, 1, 1, 1, commands);
@@ -218,7 +219,7 @@ class GoldenVotesTest {
     void aRerunWithCorrectionsNeedsLevel8() throws IOException {
         var entry = new LedgerEntry(8, 1, 1, 1, 1, List.of(
                 Samples.submit("t", TaskOrigin.CLIENT, Samples.SPEC.toBuilder().warnings(List.of("unused")).build()),
-                new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of(), null, Map.of("check", "true"), true)));
+                Fixtures.rerun("t", 2, false, Map.of(), List.of(), null, Map.of("check", "true"), true)));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8-rerun.bin", EntryCodec.write(entry)))));
         assertEquals(List.of(2, 8), entry.commands().stream().map(FeatureLevels::level).toList());
     }

@@ -3,12 +3,12 @@ package io.claudeflow.swarm.hivemind.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
-import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
@@ -30,7 +30,7 @@ class AutoscaledSwarmTest extends TestLeader {
     }
 
     private void submit(String uid, String submitter, TaskSpec spec) {
-        tell(new HivemindCommand.SubmitTask(uid, TaskOrigin.CLIENT, "ns", uid, submitter, 1, spec, ""));
+        tell(Fixtures.submitTask(uid, TaskOrigin.CLIENT, "ns", uid, submitter, 1, spec, ""));
     }
 
     @Test
@@ -64,7 +64,7 @@ class AutoscaledSwarmTest extends TestLeader {
 
     @Test
     void stepsThatARingHandsToOneAgentAskForNoOthers() {
-        tell(new HivemindCommand.SetTopology(Topology.RING, List.of("planner", "tester"), 1));
+        tell(Fixtures.setTopology(Topology.RING, List.of("planner", "tester"), 1));
         join("planner", "planner");
         join("tester", "tester");
         commit();
@@ -78,14 +78,14 @@ class AutoscaledSwarmTest extends TestLeader {
 
     @Test
     void aWarmAgentDoesNotKeepAGraphFromTheOnlyTeamThatHasItsType() {
-        tell(new HivemindCommand.SetTopology(Topology.HIERARCHICAL, List.of(), 1));
+        tell(Fixtures.setTopology(Topology.HIERARCHICAL, List.of(), 1));
         join("first", "coordinator");
         join("second", "coordinator");
         join("warm", WarmLabels.TYPE, WarmLabels.of(List.of("tester")));
         join("tester", "tester");
         commit();
         var graph = TaskSpec.shell("true")
-                .with(new Workflow(List.of(new Subtask("test", "true", List.of(), "tester", null, List.of(), 0, false)),
+                .with(new Workflow(List.of(Fixtures.subtask("test", "true", List.of(), "tester", null, List.of(), 0, false)),
                         true));
         List.of("a", "b").forEach(uid -> submit(uid, "", graph));
 
@@ -94,13 +94,13 @@ class AutoscaledSwarmTest extends TestLeader {
 
     @Test
     void itemsPreferTheirTeamAndGoToOthersThatAreIdle() {
-        tell(new HivemindCommand.SetTopology(Topology.HIERARCHICAL, List.of(), 1));
+        tell(Fixtures.setTopology(Topology.HIERARCHICAL, List.of(), 1));
         List.of("first", "second").forEach(name -> join(name, "coordinator"));
         List.of("a1", "b1", "a2", "b2").forEach(name -> join(name, "tester"));
         commit();
         submit("t", "", TaskSpec.shell("true")
                 .with(new Workflow(List.of(
-                        new Subtask("each", "true", List.of(), null, null, List.of("1", "2", "3", "4", "5"), 0, false)),
+                        Fixtures.subtask("each", "true", List.of(), null, null, List.of("1", "2", "3", "4", "5"), 0, false)),
                         true)));
 
         assertEquals(List.of("b1", "b2", "a1", "a2"), holders("t"));

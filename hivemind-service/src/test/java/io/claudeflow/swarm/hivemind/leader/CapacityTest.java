@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
@@ -138,7 +139,7 @@ class CapacityTest extends TestLeader {
     /** Its items run one at a time. */
     private void submitItems(String uid, int count) {
         var items = IntStream.range(0, count).mapToObj(String::valueOf).toList();
-        var subtask = new Subtask("each", "true", List.of(), null, null, items, 1, false, null, null, null);
+        var subtask = new Subtask("each", "true", List.of(), null, null, items, 1, false, null, null, null, false);
         assertFalse(
                 submit(uid, TaskOrigin.KUBERNETES, Samples.SPEC.with(new Workflow(List.of(subtask), true))).failed());
     }
@@ -148,7 +149,7 @@ class CapacityTest extends TestLeader {
     }
 
     private Future<HivemindReply> submit(String uid, TaskOrigin origin, TaskSpec spec) {
-        return leader.role().handle(new HivemindCommand.SubmitTask(uid, origin, "ns", uid, "", 1, spec, ""));
+        return leader.role().handle(Fixtures.submitTask(uid, origin, "ns", uid, "", 1, spec, ""));
     }
 
     /** Answers each assignment with a result of 60 kB, until no more come. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -14,7 +15,6 @@ import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
-import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
@@ -38,7 +38,7 @@ class ChangedTaskTest extends TestLeader {
         levels.put(1, LedgerEntry.FEATURE_LEVEL);
         join("c", "coder");
         var submitted = leader.role()
-                .handle(new HivemindCommand.SubmitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1, TYPO, ""));
+                .handle(Fixtures.submitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1, TYPO, ""));
         commit();
         assertTrue(submitted.succeeded());
         assertFalse(task().begun());
@@ -50,7 +50,7 @@ class ChangedTaskTest extends TestLeader {
 
     /** Why the change was refused; empty: it was accepted. */
     private String change(long generation, int priority, TaskSpec spec) {
-        var answer = leader.role().handle(new HivemindCommand.UpdateTask("t", generation, false, priority, spec));
+        var answer = leader.role().handle(new HivemindCommand.UpdateTask("t", generation, false, priority, spec, null));
         commit();
         return answer.succeeded()
                 ? ""
@@ -70,11 +70,11 @@ class ChangedTaskTest extends TestLeader {
 
     @Test
     void itBecomesWideOnlyWhenAllReplicasReadWideTasks() {
-        var subtask = new Subtask("p", ":", List.of(), null, null, Collections.nCopies(1_024, "i"), 0, false);
+        var subtask = Fixtures.subtask("p", ":", List.of(), null, null, Collections.nCopies(1_024, "i"), 0, false);
         var wide = Samples.SPEC.with(new Workflow(List.of(subtask), true));
         levels.put(1, LedgerEntry.REGISTER_LEVEL);
         assertTrue(leader.role()
-                .handle(new HivemindCommand.SubmitTask("u", TaskOrigin.KUBERNETES, "ns", "u", "", 1, wide, ""))
+                .handle(Fixtures.submitTask("u", TaskOrigin.KUBERNETES, "ns", "u", "", 1, wide, ""))
                 .failed());
         assertTrue(change(2, 60, wide).contains("needs all replicas to be connected"));
         levels.put(1, LedgerEntry.WIDE_LEVEL);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.sim.QuietSwarm;
@@ -33,7 +34,7 @@ class CoordinatorTest {
 
     /** Submits a client's task: its end is not acknowledged, so it stays in the ledger. */
     private void submit(String uid) {
-        tell(new HivemindCommand.SubmitTask(uid, TaskOrigin.CLIENT, "ns", uid, "", 1, Samples.SPEC, ""));
+        tell(Fixtures.submitTask(uid, TaskOrigin.CLIENT, "ns", uid, "", 1, Samples.SPEC, ""));
     }
 
     private void tell(HivemindCommand command) {
@@ -96,7 +97,7 @@ class CoordinatorTest {
         var tail = ask(new HivemindCommand.TailTasks(empty.nextSeq(), 10, Duration.ofSeconds(5)));
         swarm.run(1_000);
         assertFalse(tail.isComplete());
-        tell(new HivemindCommand.SubmitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1, Samples.SPEC, ""));
+        tell(Fixtures.submitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1, Samples.SPEC, ""));
         swarm.run(40);
         var page = assertInstanceOf(HivemindReply.TaskPage.class, tail.result());
         assertEquals("t", page.tasks().getFirst().taskUid());
@@ -125,7 +126,7 @@ class CoordinatorTest {
         tell(new HivemindCommand.DrainSwarm(Duration.ofSeconds(30), "deleted"));
         swarm.run(40);
         assertEquals(SwarmState.Drain.DRAINING, state().drain());
-        var refused = ask(new HivemindCommand.SubmitTask("u", TaskOrigin.CLIENT, "ns", "u", "", 1, Samples.SPEC, ""));
+        var refused = ask(Fixtures.submitTask("u", TaskOrigin.CLIENT, "ns", "u", "", 1, Samples.SPEC, ""));
         swarm.run(40);
         assertEquals("Unavailable", assertInstanceOf(SwarmException.class, refused.cause()).code().name());
         swarm.run(5_000);
@@ -155,7 +156,7 @@ class CoordinatorTest {
                 .place(spec.place())
                 .workflow(spec.workflow())
                 .build();
-        var refused = ask(new HivemindCommand.SubmitTask("u", TaskOrigin.CLIENT, "ns", "u", "", 1, llm, "")).cause();
+        var refused = ask(Fixtures.submitTask("u", TaskOrigin.CLIENT, "ns", "u", "", 1, llm, "")).cause();
         assertEquals("executor: 'http' is not available in this release; allowed is shell, llm", refused.getMessage());
     }
 

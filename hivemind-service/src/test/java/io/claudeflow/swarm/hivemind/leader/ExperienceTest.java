@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
@@ -15,7 +16,6 @@ import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Heartbeat;
 import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -59,7 +59,7 @@ class ExperienceTest extends TestLeader {
     private void submit(TaskSpecBuilder spec) {
         var uid = "t" + submitted++;
         assertFalse(leader.role()
-                .handle(new HivemindCommand.SubmitTask(uid, TaskOrigin.KUBERNETES, "ns", uid, "", 1,
+                .handle(Fixtures.submitTask(uid, TaskOrigin.KUBERNETES, "ns", uid, "", 1,
                         spec.script("import").build(), ""))
                 .failed());
         commit();

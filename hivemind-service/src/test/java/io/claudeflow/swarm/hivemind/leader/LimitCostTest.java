@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.Voter;
@@ -19,9 +20,7 @@ import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.agent.v1.Register;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
-import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -126,7 +125,7 @@ class LimitCostTest {
                     assertEquals(size, ledger.image().agents().size());
                 }
                 case ITEMS_ON_AGENTS -> run(TaskSpec.shell("")
-                        .with(new Workflow(List.of(new Subtask("p", ":", List.of(), null, null,
+                        .with(new Workflow(List.of(Fixtures.subtask("p", ":", List.of(), null, null,
                                 Collections.nCopies(size, "i"), 0, false)), true)));
                 case SUBTASKS -> run(chain(size, 1));
                 case DEPENDENCIES -> {
@@ -141,7 +140,7 @@ class LimitCostTest {
             var names = IntStream.range(0, subtasks).mapToObj(n -> "s" + n).toList();
             return TaskSpec.shell("")
                     .with(new Workflow(IntStream.range(0, subtasks)
-                            .mapToObj(n -> new Subtask(names.get(n), ":",
+                            .mapToObj(n -> Fixtures.subtask(names.get(n), ":",
                                     names.subList(Math.max(0, n - dependencies), n), null, null, List.of(), 0, false))
                             .toList(), true));
         }
@@ -164,7 +163,7 @@ class LimitCostTest {
 
         private void run(TaskSpec spec) {
             var _ = leader.role()
-                    .handle(new HivemindCommand.SubmitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1, spec, ""));
+                    .handle(Fixtures.submitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1, spec, ""));
             commit();
             while (!told.isEmpty()) {
                 List.copyOf(told.keySet()).forEach(this::end);

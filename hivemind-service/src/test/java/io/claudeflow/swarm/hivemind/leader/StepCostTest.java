@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.swarm.SwarmSettings;
 import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
@@ -75,7 +76,7 @@ class StepCostTest {
     }
 
     private static Subtask items(String name, int count, int parallelism, String... dependsOn) {
-        return new Subtask(name, name, List.of(dependsOn), null, null, Collections.nCopies(count, "i"), parallelism,
+        return Fixtures.subtask(name, name, List.of(dependsOn), null, null, Collections.nCopies(count, "i"), parallelism,
                 false);
     }
 
@@ -95,7 +96,7 @@ class StepCostTest {
             commit();
             long bytes = THREADS.getCurrentThreadAllocatedBytes();
             long nanos = THREADS.getCurrentThreadCpuTime();
-            ask(new HivemindCommand.SubmitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1, spec(shape, steps), ""));
+            ask(Fixtures.submitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1, spec(shape, steps), ""));
             while (!told.isEmpty()) {
                 var frames = Map.copyOf(told);
                 told.clear();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.connections.AgentFrames;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
@@ -54,7 +55,7 @@ class TaskModelsTest extends TestLeader {
 
     private Future<HivemindReply> submit(String uid, TaskSpec spec) {
         var answer = leader.role()
-                .handle(new HivemindCommand.SubmitTask(uid, TaskOrigin.CLIENT, "ns", uid, "", 1, spec, ""));
+                .handle(Fixtures.submitTask(uid, TaskOrigin.CLIENT, "ns", uid, "", 1, spec, ""));
         commit();
         return answer;
     }
@@ -72,7 +73,7 @@ class TaskModelsTest extends TestLeader {
 
         var changed = leader.role()
                 .handle(new HivemindCommand.UpdateTask("a", 2, false, 50,
-                        IN_TURN.toBuilder().script("Another.").build()));
+                        IN_TURN.toBuilder().script("Another.").build(), null));
         commit();
 
         assertNull(changed.cause());

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.leader;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.term.AgentLease;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
@@ -28,7 +29,6 @@ import io.claudeflow.swarm.mesh.agent.v1.Register;
 import io.claudeflow.swarm.mesh.autoscaler.LoadSample;
 import io.claudeflow.swarm.mesh.autoscaler.TemplateCapabilities;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
@@ -57,7 +57,7 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
     protected final List<LoadSample> loads = new ArrayList<>();
     protected final TestClientTransport clients = new TestClientTransport();
     public final Coordinator leader = new Coordinator(new LeaderDependencies(
-            new LeaderConfig("uid", "c", 0, new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1)),
+            new LeaderConfig("uid", "c", 0, new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(1)),
                     new PodHeap(4L << 30, false),
                     new TemplateCapabilities(Map.of("coder", List.of("git"), "tester", List.of("git", "browser")))),
             this, this,
@@ -148,7 +148,7 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
 
     protected void submit(String uid) {
         var answer = leader.role()
-                .handle(new HivemindCommand.SubmitTask(uid, TaskOrigin.CLIENT, "ns", uid, "", 1, Samples.SPEC, ""));
+                .handle(Fixtures.submitTask(uid, TaskOrigin.CLIENT, "ns", uid, "", 1, Samples.SPEC, ""));
         assertFalse(answer.failed());
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -160,7 +161,7 @@ class SchedulerTest extends TestScheduler {
     }
 
     private static Subtask subtask(String name, @Nullable String type, String... needs) {
-        return new Subtask(name, "run", List.of(needs), type, null, List.of(), 0, false);
+        return Fixtures.subtask(name, "run", List.of(needs), type, null, List.of(), 0, false);
     }
 
     private void add(String uid, TaskSpec spec, String path) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.sim;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.step.Step.End.Kind;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
@@ -31,7 +32,7 @@ final class Graphs {
             var needed = subtasks.stream().map(Subtask::name).filter(_ -> time.oneIn(2)).toList();
             var when = time.oneIn(3) ? time.any(List.of(RUNS, RUNS, SKIPPED, BROKEN)) : null;
             List<String> items = time.oneIn(3) ? List.of("a", "b", "c").subList(0, time.between(2, 4)) : List.of();
-            subtasks.add(new Subtask("s" + n, PART, needed, null, when, items, time.below(3), time.oneIn(3)));
+            subtasks.add(Fixtures.subtask("s" + n, PART, needed, null, when, items, time.below(3), time.oneIn(3)));
         }
         return new Workflow(subtasks, time.oneIn(2));
     }

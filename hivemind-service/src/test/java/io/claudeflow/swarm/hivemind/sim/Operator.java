@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.sim;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.swarm.SwarmSettings;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
@@ -72,7 +73,7 @@ final class Operator {
 
         /** The next change of its spec. */
         UpdateTask next(boolean suspend, int priority) {
-            var update = new UpdateTask(command.taskUid(), updates.size() + 2L, suspend, priority);
+            var update = new UpdateTask(command.taskUid(), updates.size() + 2L, suspend, priority, null, null);
             updates.add(update);
             return update;
         }
@@ -131,7 +132,7 @@ final class Operator {
     void apply(String uid, TaskSpec spec) {
         swarm.witness.requested(uid, spec);
         var resource = new Resource(
-                new SubmitTask(uid, TaskOrigin.KUBERNETES, "ns", "request-" + uid, "", 1, spec, ""));
+                Fixtures.submitTask(uid, TaskOrigin.KUBERNETES, "ns", "request-" + uid, "", 1, spec, ""));
         resources.put(uid, resource);
         if (host.up() && process.open) {
             process.submit(resource);
@@ -188,7 +189,7 @@ final class Operator {
     }
 
     private SetTopology order() {
-        return new SetTopology(settings.topology(), settings.ringOrder(), settings.generation());
+        return Fixtures.setTopology(settings.topology(), settings.ringOrder(), settings.generation());
     }
 
     /** Resumes all suspended tasks. */

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.sim;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerChange;
@@ -29,7 +30,7 @@ enum Planted {
                 var holder = step == null ? null : step.holder();
                 if (task != null && step != null && holder != null) {
                     var present = new StepKey(task.uid(), step.path(), step.begun());
-                    return new LedgerCommand.StepFinished(present, holder.agentUid(), report.ending(),
+                    return Fixtures.stepFinished(present, holder.agentUid(), report.ending(),
                             report.exitCode(), report.value(), report.truncated(), report.durationMillis(),
                             report.message());
                 }

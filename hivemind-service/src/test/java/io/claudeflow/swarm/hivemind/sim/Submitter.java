@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind.sim;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SubmitTask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class Submitter {
     }
 
     void submit(String uid, TaskSpec spec) {
-        var command = new SubmitTask(uid, TaskOrigin.CLIENT, "ns", "request-" + uid, "", 1, spec, "");
+        var command = Fixtures.submitTask(uid, TaskOrigin.CLIENT, "ns", "request-" + uid, "", 1, spec, "");
         swarm.witness.requested(uid, spec);
         caller.ask(command, DEADLINE, _ -> {
             acknowledged.add(uid);

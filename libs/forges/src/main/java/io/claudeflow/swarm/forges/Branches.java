@@ -39,11 +39,7 @@ public interface Branches {
          * @param warnings about files that may not be stored as the repository expects
          * @param hooks those that the base has for the changed files. None of them has run
          */
-        record Done(String commit, List<String> warnings, List<Hooks> hooks) implements Pushed {
-            public Done(String commit) {
-                this(commit, List.of(), List.of());
-            }
-        }
+        record Done(String commit, List<String> warnings, List<Hooks> hooks) implements Pushed {}
 
         /** The changes leave the tree of the base as it is, so nothing was pushed. */
         record Unchanged() implements Pushed {}

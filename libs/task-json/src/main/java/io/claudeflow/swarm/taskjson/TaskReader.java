@@ -167,7 +167,7 @@ public final class TaskReader {
     private LlmSettings llm() {
         var budget = budget(take("budget"));
         return new LlmSettings(list(take("tools")), list(take("approve")), schema(take("answer")), budget.tokens(),
-                budget.turns()).with(budget).withModels(list(take("languageModels")));
+                budget.turns(), List.of(), null).with(budget).withModels(list(take("languageModels")));
     }
 
     private Resume resume(boolean byDefault) {
@@ -186,7 +186,7 @@ public final class TaskReader {
         var subtask = new Subtask(json.path("name").asText(), json.path("task").asText(), list(json.path("dependsOn")),
                 json.path("agentType").textValue(), json.path("when").textValue(), List.of(),
                 json.path("parallelism").intValue(),
-                json.path("optional").booleanValue(), json.path("executor").textValue(), schema(json.path("answer")));
+                json.path("optional").booleanValue(), json.path("executor").textValue(), schema(json.path("answer")), null, false);
         if (json.hasNonNull("itemsFrom")) {
             var source = json.path("itemsFrom").asText();
             // A prompt gets only its own item, unless it also depends on the source. Otherwise each prompt would pay for the tokens of the whole list.

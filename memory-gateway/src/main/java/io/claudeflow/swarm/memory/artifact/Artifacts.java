@@ -245,7 +245,7 @@ public final class Artifacts {
     private static StoredArchive archive(Listed step) {
         var fields = type(step.stored()).split("\\.", -1);
         return new StoredArchive(segment(step, 2), Integer.parseInt(fields[0]), Integer.parseInt(fields[1]),
-                Long.parseLong(fields[2]));
+                Long.parseLong(fields[2]), null, null);
     }
 
     /** Whether the first {@code count} parts of an archive all exist. */

@@ -16,15 +16,6 @@ import java.util.List;
  */
 public record StoreConfig(MemoryBackend backend, String address, int replicas, String password, Duration deadline,
         TimeoutScale timeoutScale) {
-    /** A single server without replicas. */
-    public StoreConfig(MemoryBackend backend, String address, String password, Duration deadline) {
-        this(backend, address, 0, password, deadline);
-    }
-
-    public StoreConfig(MemoryBackend backend, String address, int replicas, String password, Duration deadline) {
-        this(backend, address, replicas, password, deadline, TimeoutScale.UNCHANGED);
-    }
-
     /** Each as {@code host:port}. */
     public List<String> addresses() {
         return List.of(address.split(","));

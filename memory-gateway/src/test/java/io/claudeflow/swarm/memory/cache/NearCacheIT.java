@@ -3,13 +3,13 @@ package io.claudeflow.swarm.memory.cache;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.adapter.redis.RedisStore;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.EntryStoreContract;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -33,7 +33,7 @@ class NearCacheIT extends EntryStoreContract {
     @Override
     protected EntryStore store(Vertx vertx, Context context, String address, Duration deadline) {
         var store = new RedisStore(vertx, context,
-                new StoreConfig(MemoryBackend.REDIS, address, ServerProcess.PASSWORD, deadline),
+                Fixtures.storeConfig(MemoryBackend.REDIS, address, ServerProcess.PASSWORD, deadline),
                 new FakeLeadershipLedger(),
                 InstantSource.system());
         redis = store;

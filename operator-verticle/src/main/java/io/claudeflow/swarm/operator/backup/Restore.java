@@ -71,7 +71,7 @@ final class Restore {
     }
 
     private void emptyLedger() {
-        services.ask(BackupPart.LEDGER, new PartTransfer.Import(0, new byte[0], true));
+        services.ask(BackupPart.LEDGER, new PartTransfer.Import(0, new byte[0], true, null, false));
     }
 
     private void send(BackupFile file, BackupPart part) throws IOException {

@@ -22,10 +22,6 @@ import org.junit.jupiter.api.Test;
 class SourcesTest {
     private static final Path ROOT = Path.of(System.getProperty("repository.root"));
     private static final int LONGEST = 400;
-    /** Deprecated members, the earlier constructors of a nested record and the setters of a nested builder do not count: a released type has to keep them, and cannot be split. */
-    private static final Pattern RELEASED = Pattern.compile(
-            "(?ms)^ {4}@Deprecated\\n.*?^ {4}}\\n|^ {8}public Builder [^\\n]*\\n +\\w+ = value;\\n +return this;\\n +}\\n"
-                    + "|^ {8}/\\*\\*[^\\n]*\\n {8}public \\w+\\([^{;]*\\{\\n +this\\([^;]*;\\n {8}}\\n");
     private static final List<Path> FILES = new ArrayList<>();
 
     @BeforeAll
@@ -51,8 +47,14 @@ class SourcesTest {
 
     @Test
     void noFileIsLongerThanAPersonReads() {
-        assertEquals(List.of(),
-                breaking((_, text) -> RELEASED.matcher(text).replaceAll("").lines().count() > LONGEST));
+        assertEquals(List.of(), breaking((_, text) -> text.lines().count() > LONGEST));
+    }
+
+    /** The Java types are no promise to users, so a member that is no longer needed is deleted. */
+    @Test
+    void nothingIsDeprecated() {
+        var mark = Pattern.compile("@(java\\.lang\\.)?[Dd]eprecated\\b");
+        assertEquals(List.of(), breaking((_, text) -> mark.matcher(text).find()));
     }
 
     @Test

@@ -37,13 +37,6 @@ public record ShellConfig(Path workspace, String path, String language, String a
         passedOn = Map.copyOf(passedOn);
     }
 
-    /** For a swarm without a language model. */
-    public ShellConfig(Path workspace, String path, String language, String agentType, Optional<Path> sharedWorkspace,
-            Map<String, String> passedOn, Volumes volumes) {
-        this(workspace, path, language, agentType, sharedWorkspace, passedOn, volumes, false, List.of(), Map.of(), null,
-                false);
-    }
-
     /** Whether commands run on the user's own machine. */
     public boolean local() {
         return !privateFolders.isEmpty();

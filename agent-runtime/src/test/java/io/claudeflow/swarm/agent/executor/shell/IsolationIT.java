@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
 import io.claudeflow.swarm.agent.executor.StepInputs;
@@ -56,7 +57,7 @@ class IsolationIT {
         Files.createDirectories(root.resolve("usr/share/swarm/a b"));
         Files.createDirectories(root.resolve("workspace/.swarm/root"));
         var path = String.valueOf(System.getenv("PATH"));
-        config = new ShellConfig(root.resolve("workspace"), path, "C.UTF-8", "coder", Optional.empty(), Map.of(),
+        config = Fixtures.shellConfig(root.resolve("workspace"), path, "C.UTF-8", "coder", Optional.empty(), Map.of(),
                 new Volumes(root, List.of(Path.of("/swarm-checkpoint"), Path.of("/usr/share/swarm/a b"))));
     }
 
@@ -113,7 +114,7 @@ class IsolationIT {
 
     @Test
     void withoutAnyMeansScriptsRunAndTheirLogSaysWhatToInstall() throws Exception {
-        var bare = new ShellConfig(config.workspace(), root.toString(), "C.UTF-8", "coder", Optional.empty(), Map.of(),
+        var bare = Fixtures.shellConfig(config.workspace(), root.toString(), "C.UTF-8", "coder", Optional.empty(), Map.of(),
                 new Volumes(root, List.of(Path.of("/not-there"))));
         var found = new IsolationProbe(bare.sandbox(), root.resolve("workspace/.swarm")).find();
 
@@ -130,7 +131,7 @@ class IsolationIT {
 
     @Test
     void whereVolumesAreAtTheirPathsAnywayNothingIsDone() {
-        var container = new ShellConfig(config.workspace(), config.path(), "C.UTF-8", "coder", Optional.empty(),
+        var container = Fixtures.shellConfig(config.workspace(), config.path(), "C.UTF-8", "coder", Optional.empty(),
                 Map.of(), new Volumes(Path.of("/"), List.of(Path.of("/checkpoint"))));
 
         var found = new IsolationProbe(container.sandbox(), root).find();
@@ -158,7 +159,7 @@ class IsolationIT {
     }
 
     private static StepRequest request(String script) {
-        return new StepRequest("count", "default", "uid", 1, "coder-0", script, Map.of(), Map.of(),
+        return Fixtures.stepRequest("count", "default", "uid", 1, "coder-0", script, Map.of(), Map.of(),
                 new Limits(null, LastActivity.of(null), Duration.ZERO), 0, "",
                 new ScriptApiAccess("http://127.0.0.1:1", "token"),
                 StepInputs.NONE);

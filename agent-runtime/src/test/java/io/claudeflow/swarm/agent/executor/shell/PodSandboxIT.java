@@ -3,13 +3,13 @@ package io.claudeflow.swarm.agent.executor.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
-import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
@@ -78,7 +78,7 @@ class PodSandboxIT {
                 return true;
             }
         };
-        var request = new StepRequest("task", "default", "uid", 1, "coder-0", script, variables, variables,
+        var request = Fixtures.stepRequest("task", "default", "uid", 1, "coder-0", script, variables, variables,
                 new Limits(null, LastActivity.of(null), Duration.ZERO), 0, "",
                 new ScriptApiAccess("http://127.0.0.1:1", "token"), inputs);
         return executor.start(request, new StepListener() {

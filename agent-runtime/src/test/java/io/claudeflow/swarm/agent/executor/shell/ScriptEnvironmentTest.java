@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.executor.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
 import io.claudeflow.swarm.agent.executor.StepInputs;
@@ -81,12 +82,12 @@ class ScriptEnvironmentTest {
     }
 
     private static ShellConfig config(Optional<Path> shared) {
-        return new ShellConfig(Path.of("/work"), "/bin", "C.UTF-8", "coder", shared, Map.of("POD_UID", "pod-uid"),
+        return Fixtures.shellConfig(Path.of("/work"), "/bin", "C.UTF-8", "coder", shared, Map.of("POD_UID", "pod-uid"),
                 Volumes.none());
     }
 
     private static StepRequest request(Map<String, String> parameters, Map<String, String> environment) {
-        return new StepRequest("count", "default", "uid", 2, "coder-0", "true", parameters, environment,
+        return Fixtures.stepRequest("count", "default", "uid", 2, "coder-0", "true", parameters, environment,
                 new Limits(null, LastActivity.of(null), Duration.ZERO), 40, TRACE,
                 new ScriptApiAccess("http://127.0.0.1:1", "t"),
                 StepInputs.NONE);

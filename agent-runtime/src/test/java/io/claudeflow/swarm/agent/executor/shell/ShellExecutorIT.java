@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.executor.LastActivity;
@@ -128,7 +129,7 @@ class ShellExecutorIT {
     @Test
     void withoutBashNothingStartsAndTheMessageSaysWhatToInstall() throws Exception {
         var executor = new ShellExecutor(vertx,
-                new ShellConfig(workspace, workspace.toString(), "C", "", Optional.empty(), Map.of(), Volumes.none()));
+                Fixtures.shellConfig(workspace, workspace.toString(), "C", "", Optional.empty(), Map.of(), Volumes.none()));
 
         var outcome = outcome(executor.start(request("true", null, Duration.ZERO), new Listener()));
 
@@ -140,7 +141,7 @@ class ShellExecutorIT {
     void aWorkspaceThatCannotBeWrittenIsNamed() throws Exception {
         var file = Files.writeString(workspace.resolve("file"), "");
         var executor = new ShellExecutor(vertx,
-                new ShellConfig(file, PATH, "C", "", Optional.empty(), Map.of(), Volumes.none()));
+                Fixtures.shellConfig(file, PATH, "C", "", Optional.empty(), Map.of(), Volumes.none()));
 
         var outcome = outcome(executor.start(request("true", null, Duration.ZERO), new Listener()));
 
@@ -150,7 +151,7 @@ class ShellExecutorIT {
 
     @Test
     void parametersEnvironmentAndInputAreThere() throws Exception {
-        var request = new StepRequest("count", "ns", "uid", 2, "coder-0",
+        var request = Fixtures.stepRequest("count", "ns", "uid", 2, "coder-0",
                 "echo $SWARM_PARAM_WORD $MODE $SWARM_TASK#$SWARM_ATTEMPT $progress; cat; pwd; ls -A; ls -A \"$TMPDIR\"",
                 Map.of("word", "hello"), Map.of("MODE", "fast"), new Limits(null, LastActivity.of(null), Duration.ZERO),
                 40,
@@ -320,7 +321,7 @@ class ShellExecutorIT {
 
     private ShellExecutor shell() {
         return new ShellExecutor(vertx,
-                new ShellConfig(workspace, PATH, "C.UTF-8", "coder", Optional.empty(), Map.of(), Volumes.none()));
+                Fixtures.shellConfig(workspace, PATH, "C.UTF-8", "coder", Optional.empty(), Map.of(), Volumes.none()));
     }
 
     private StepOutcome run(String script) throws Exception {
@@ -332,7 +333,7 @@ class ShellExecutorIT {
     }
 
     private static StepRequest request(String script, Limits limits, StepInputs inputs) {
-        return new StepRequest("count", "default", "uid", 1, "coder-0", script, Map.of(), Map.of(), limits, 0, TRACE,
+        return Fixtures.stepRequest("count", "default", "uid", 1, "coder-0", script, Map.of(), Map.of(), limits, 0, TRACE,
                 DOOR, inputs);
     }
 

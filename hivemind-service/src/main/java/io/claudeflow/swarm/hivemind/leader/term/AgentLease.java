@@ -19,11 +19,6 @@ public record AgentLease(Duration duration, Duration heartbeat, Duration grace) 
     /** The default grace period is the lease's duration divided by this number. */
     private static final int GRACE_DIVISOR = 5;
 
-    /** Creates a lease with the default grace period. */
-    public AgentLease(Duration duration, Duration heartbeat) {
-        this(duration, heartbeat, duration.dividedBy(GRACE_DIVISOR));
-    }
-
     /** Reads the lease from the environment variables, and reports invalid values to {@code settings}. The defaults are multiplied by the timeout scale. */
     public static AgentLease from(Settings settings, TimeoutScale timeoutScale) {
         var duration = settings.duration(HivemindVariables.LEASE, DEFAULT_DURATION.multipliedBy(timeoutScale.times()));

@@ -80,20 +80,11 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
         }
     }
 
-    /** Of a step whose values were not looked up. */
-    public StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
-            String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
-            String changedTest, boolean reused, Tests tests) {
-        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch, patchBytes,
-                changedTest, reused, tests, null, false);
-    }
-
     /** Of a step that has found out nothing about tests. */
     public StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
             String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
             String changedTest, boolean reused) {
-        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch, patchBytes,
-                changedTest, reused, Tests.UNKNOWN);
+        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch, patchBytes, changedTest, reused, Tests.UNKNOWN, null, false);
     }
 
     /** Of a step that is no candidate with a patch. */

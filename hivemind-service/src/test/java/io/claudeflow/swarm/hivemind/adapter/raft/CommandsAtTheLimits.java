@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.adapter.raft;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.codec.EntryCodec;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.Voter;
@@ -20,7 +21,6 @@ import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
@@ -84,7 +84,7 @@ final class CommandsAtTheLimits {
     private void task() {
         int runs = TaskLimits.RUNS;
         var item = "x".repeat(TaskLimits.ITEM_BYTES / runs);
-        var subtask = new Subtask("each", "", List.of(), null, null, Collections.nCopies(runs, item), 0, true);
+        var subtask = Fixtures.subtask("each", "", List.of(), null, null, Collections.nCopies(runs, item), 0, true);
         var whole = TaskSpec.builder().script(WIDEST.repeat(TaskLimits.SPEC_CHARS)).build();
         var spec = whole.with(new Workflow(List.of(subtask), false));
         assertNull(TaskLimits.problem(spec));
@@ -110,7 +110,7 @@ final class CommandsAtTheLimits {
             return checkpoint.length;
         }
         boolean fails = random.nextInt(8) == 0;
-        commands.add(new LedgerCommand.StepFinished(key, AGENT, fails ? Ending.FAILED : Ending.SUCCEEDED,
+        commands.add(Fixtures.stepFinished(key, AGENT, fails ? Ending.FAILED : Ending.SUCCEEDED,
                 fails ? Integer.MIN_VALUE : 0, text(AgentVariables.MAX_RESULT_BYTES), true, 1,
                 text(StepReportHandler.MAX_MESSAGE_CHARS)));
         return fails ? 0 : AgentVariables.MAX_RESULT_BYTES;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.protobuf.ByteString;
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.port.SessionId;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Message;
 import io.claudeflow.swarm.mesh.agent.v1.Received;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ class AgentMessageRouterTest extends TestLeader {
 
     private void arrange(Topology topology) {
         assertFalse(leader.role()
-                .handle(new HivemindCommand.SetTopology(topology, List.of("coordinator"), ++generation))
+                .handle(Fixtures.setTopology(topology, List.of("coordinator"), ++generation))
                 .failed());
         commit();
         told.clear();

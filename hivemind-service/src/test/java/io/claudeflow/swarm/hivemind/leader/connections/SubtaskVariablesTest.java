@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.leader.connections;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
@@ -10,7 +11,6 @@ import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.v1.Said;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
@@ -24,13 +24,13 @@ class SubtaskVariablesTest extends TestLeader {
 
     /** A graph with fifty items, each with a result of 60,000 characters. */
     private Task much() {
-        var subtask = new Subtask("p", "x", List.of(), null, null, Collections.nCopies(ITEMS, "i"), 0, false);
+        var subtask = Fixtures.subtask("p", "x", List.of(), null, null, Collections.nCopies(ITEMS, "i"), 0, false);
         apply(Samples.submit("t", TaskOrigin.KUBERNETES,
                 TaskSpec.shell("sum up").with(new Workflow(List.of(subtask), true))));
         for (int i = 0; i < ITEMS; i++) {
             var key = new StepKey("t", "sub/p/" + i, 1);
             apply(new LedgerCommand.Assign(key, Samples.assignment("a")));
-            apply(new LedgerCommand.StepFinished(key, "a", Ending.SUCCEEDED, 0, "x".repeat(60_000), false, 1, "", ""));
+            apply(Fixtures.stepFinished(key, "a", Ending.SUCCEEDED, 0, "x".repeat(60_000), false, 1, "", ""));
         }
         return ledger.image().tasks().getFirst();
     }

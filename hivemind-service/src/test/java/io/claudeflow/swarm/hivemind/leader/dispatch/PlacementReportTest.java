@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
@@ -57,7 +58,7 @@ class PlacementReportTest extends TestLeader {
     }
 
     private void submit(String uid, TaskSpec spec) {
-        tell(new HivemindCommand.SubmitTask(uid, TaskOrigin.CLIENT, "ns", uid, "", 1, spec, ""));
+        tell(Fixtures.submitTask(uid, TaskOrigin.CLIENT, "ns", uid, "", 1, spec, ""));
     }
 
     private void waits(Reason reason, String message, TaskSpec spec) {
@@ -119,15 +120,15 @@ class PlacementReportTest extends TestLeader {
     }
 
     private static Subtask subtask(String name, String type, String... after) {
-        return new Subtask(name, "true", List.of(after), type, null, List.of(), 0, false);
+        return Fixtures.subtask(name, "true", List.of(after), type, null, List.of(), 0, false);
     }
 
     @Test
     void whatTheSwarmHoldsBackSaysSo() {
         submit("task", of("codr", List.of(), Map.of()));
-        tell(new HivemindCommand.UpdateTask("task", 2, true, 50));
+        tell(new HivemindCommand.UpdateTask("task", 2, true, 50, null, null));
         assertEquals("it is suspended", placement("task").message());
-        tell(new HivemindCommand.UpdateTask("task", 3, false, 50));
+        tell(new HivemindCommand.UpdateTask("task", 3, false, 50, null, null));
         tell(new HivemindCommand.CordonAgents(Set.of("coder-2"), Duration.ofSeconds(9)));
         waits(Reason.DRAINING, "the autoscaler is draining coder-2", of(null, List.of(), Map.of("name", "coder-2")));
         tell(new HivemindCommand.DrainSwarm(Duration.ofSeconds(9), "deleted"));

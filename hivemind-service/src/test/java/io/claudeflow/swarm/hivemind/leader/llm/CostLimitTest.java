@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
 import io.claudeflow.swarm.hivemind.port.RaftGroup;
@@ -47,7 +48,7 @@ class CostLimitTest extends TestLeader {
                 .llm(LlmSettings.NONE.with(new TaskBudget(null, null, BigDecimal.valueOf(3))))
                 .build();
         ask(HivemindCommand.WithNewFields
-                .ifNeeded(new HivemindCommand.SubmitTask("t", TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")))
+                .ifNeeded(Fixtures.submitTask("t", TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")))
                 .await();
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
 import io.claudeflow.swarm.hivemind.port.RaftGroup;
@@ -39,9 +40,9 @@ class GatewayRequestsTest extends TestLeader {
         var spec = TaskSpec.builder()
                 .executor("llm")
                 .script("Why?")
-                .llm(new LlmSettings(List.of("docs"), List.of("docs.delete"), null, 1_000L, null))
+                .llm(new LlmSettings(List.of("docs"), List.of("docs.delete"), null, 1_000L, null, List.of(), null))
                 .build();
-        ask(new HivemindCommand.SubmitTask("t", TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")).await();
+        ask(Fixtures.submitTask("t", TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")).await();
     }
 
     private Future<HivemindReply> ask(HivemindCommand command) {
@@ -51,15 +52,15 @@ class GatewayRequestsTest extends TestLeader {
     }
 
     private Future<HivemindReply> model(StepKey step, String agent, SwarmBudget budget) {
-        return ask(new HivemindCommand.AdmitModelCall(++ids, step, agent, "p", budget, Instant.EPOCH, Duration.ZERO));
+        return ask(new HivemindCommand.AdmitModelCall(++ids, step, agent, "p", budget, Instant.EPOCH, Duration.ZERO, 0, 0, null));
     }
 
     private Future<HivemindReply> tool(String server, String tool, boolean approve) {
-        return ask(new HivemindCommand.AdmitToolCall(++ids, STEP, "c-coder-a", server, tool, "{}", false, approve));
+        return ask(new HivemindCommand.AdmitToolCall(++ids, STEP, "c-coder-a", server, tool, "{}", false, approve, null));
     }
 
     private void spend(long id, long tokens) {
-        ask(new HivemindCommand.RecordUsage(id, "t", new TokenUsage(1, tokens, 0, 0), 0)).await();
+        ask(new HivemindCommand.RecordUsage(id, "t", new TokenUsage(1, tokens, 0, 0), 0, null, null, false, null)).await();
     }
 
     private static void assertRefused(ErrorCode code, String words, Future<HivemindReply> reply) {

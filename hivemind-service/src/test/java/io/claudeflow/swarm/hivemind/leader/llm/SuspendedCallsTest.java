@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -34,16 +35,16 @@ class SuspendedCallsTest extends PromptFixture {
     private static final StepKey STEP = new StepKey("t", "", 1);
 
     private void run(String uid, TaskSpec spec) {
-        ask(new HivemindCommand.SubmitTask(uid, TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")).await();
+        ask(Fixtures.submitTask(uid, TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")).await();
     }
 
     private void suspend(String uid, long generation, boolean suspended) {
-        ask(new HivemindCommand.UpdateTask(uid, generation, suspended, 50)).await();
+        ask(new HivemindCommand.UpdateTask(uid, generation, suspended, 50, null, null)).await();
     }
 
     private Future<HivemindReply> call(long id) {
         return ask(new HivemindCommand.AdmitModelCall(id, STEP, "c-coder-a", "p", SwarmBudget.NONE, Instant.EPOCH,
-                Duration.ZERO, 100, 0));
+                Duration.ZERO, 100, 0, null));
     }
 
     private boolean isToldToStopAfter(Duration wait) {
@@ -64,7 +65,7 @@ class SuspendedCallsTest extends PromptFixture {
 
         suspend("t", 2, true);
         assertFalse(isToldToStopAfter(Duration.ofMillis(100)));
-        ask(new HivemindCommand.RecordUsage(1, "t", new TokenUsage(1, 10, 0, 0), 0)).await();
+        ask(new HivemindCommand.RecordUsage(1, "t", new TokenUsage(1, 10, 0, 0), 0, null, null, false, null)).await();
         assertFalse(isToldToStopAfter(Duration.ofMillis(100)), "the answer may not be stored yet");
         var next = call(2);
 
@@ -111,7 +112,7 @@ class SuspendedCallsTest extends PromptFixture {
         run("t", TaskSpec.builder()
                 .executor("llm")
                 .script("Why?")
-                .llm(new LlmSettings(List.of("mail"), List.of(), null, null, null))
+                .llm(new LlmSettings(List.of("mail"), List.of(), null, null, null, List.of(), null))
                 .build());
         assertTrue(call(1).succeeded());
 

@@ -3,12 +3,12 @@ package io.claudeflow.swarm.hivemind.leader.llm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
@@ -28,7 +28,7 @@ class TaskDefaultsTest extends PromptFixture {
     private long ids;
 
     private void submit(String uid, TaskSpec spec) {
-        ask(new HivemindCommand.SubmitTask(uid, TaskOrigin.KUBERNETES, "ns", uid, "", 1, spec, "")).await();
+        ask(Fixtures.submitTask(uid, TaskOrigin.KUBERNETES, "ns", uid, "", 1, spec, "")).await();
     }
 
     private Optional<Long> defaultOf(TaskSpec spec) {
@@ -45,14 +45,14 @@ class TaskDefaultsTest extends PromptFixture {
     private static TaskSpec withSubtasks(int count, int items) {
         var names = IntStream.range(0, items).mapToObj(String::valueOf).toList();
         return PROMPT.with(new Workflow(IntStream.range(0, count)
-                .mapToObj(number -> new Subtask("part-" + number, "Why?", List.of(), null, null, names, 0, false))
+                .mapToObj(number -> Fixtures.subtask("part-" + number, "Why?", List.of(), null, null, names, 0, false))
                 .toList(), true));
     }
 
     private Future<HivemindReply> callAfter(long tokens) {
-        ask(new HivemindCommand.RecordUsage(++ids, "t", new TokenUsage(1, tokens, 0, 0), 0)).await();
+        ask(new HivemindCommand.RecordUsage(++ids, "t", new TokenUsage(1, tokens, 0, 0), 0, null, null, false, null)).await();
         return ask(new HivemindCommand.AdmitModelCall(++ids, new StepKey("t", "", 1), "c-coder-a", "p",
-                SwarmBudget.NONE, Instant.EPOCH, Duration.ZERO));
+                SwarmBudget.NONE, Instant.EPOCH, Duration.ZERO, 0, 0, null));
     }
 
     @Test
@@ -65,7 +65,7 @@ class TaskDefaultsTest extends PromptFixture {
     @Test
     void aScriptAndATaskWithALimitHaveNoDefault() {
         assertEquals(Optional.empty(), defaultOf(TaskSpec.shell("true")));
-        assertEquals(Optional.empty(), defaultOf(PROMPT.withBudget(new TaskBudget(5L, null))));
+        assertEquals(Optional.empty(), defaultOf(PROMPT.withBudget(new TaskBudget(5L, null, null))));
         assertEquals(Optional.empty(), defaultOf(PROMPT.withBudget(new TaskBudget(null, null, BigDecimal.ONE))));
     }
 
@@ -77,7 +77,7 @@ class TaskDefaultsTest extends PromptFixture {
                 + " larger budget.tokens, or run 'swarm task retry --tokens N TASK'",
                 callAfter(1_000_000).cause().getMessage());
 
-        ask(new HivemindCommand.UpdateTask("t", 2, false, 50, null, new TaskBudget(2_000_000L, null))).await();
+        ask(new HivemindCommand.UpdateTask("t", 2, false, 50, null, new TaskBudget(2_000_000L, null, null))).await();
         assertTrue(callAfter(1).succeeded());
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.sim.QuietSwarm;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
@@ -166,7 +167,7 @@ class ClientSessionHandlerTest {
         var told = say(1, submit(1), cancel(1), cancel(9));
         assertEquals(TaskEnd.CANCELLED, told.getLast().getFinished().getEnd());
         var other = swarm.leader()
-                .handle(new HivemindCommand.SubmitTask(SESSION + ".9", TaskOrigin.CLIENT, "ns", "t9", "", 1,
+                .handle(Fixtures.submitTask(SESSION + ".9", TaskOrigin.CLIENT, "ns", "t9", "", 1,
                         Samples.SPEC, ""));
         swarm.run(50);
         assertTrue(other.failed());

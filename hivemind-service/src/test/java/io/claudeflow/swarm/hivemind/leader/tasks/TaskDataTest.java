@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.leader.tasks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
@@ -77,7 +78,7 @@ class TaskDataTest extends TestLeader {
     }
 
     private static Subtask subtask(String name, String script, String... dependsOn) {
-        return new Subtask(name, script, List.of(dependsOn), null, null, List.of(), 0, false);
+        return Fixtures.subtask(name, script, List.of(dependsOn), null, null, List.of(), 0, false);
     }
 
     private void write(LedgerCommand command) {
@@ -114,7 +115,7 @@ class TaskDataTest extends TestLeader {
 
     /** Returns the steps that have no result afterwards. */
     private String retry(String... items) {
-        var rerun = new HivemindCommand.RerunTask("t", task().about().generation() + 1, false, Map.of());
+        var rerun = new HivemindCommand.RerunTask("t", task().about().generation() + 1, false, Map.of(), null, Map.of());
         var answer = leader.role()
                 .handle(items.length == 0 ? rerun : new HivemindCommand.RerunItems(rerun, List.of(items)));
         commit();
@@ -224,7 +225,7 @@ class TaskDataTest extends TestLeader {
 
     @Test
     void whatFollowsItemsThatAreListedAgainRunsAgain() {
-        start(new Subtask("list", "ls", List.of(), null, null, List.of("a", "b"), 0, true),
+        start(Fixtures.subtask("list", "ls", List.of(), null, null, List.of("a", "b"), 0, true),
                 subtask("each", ":").from("list"), subtask("sum", ":", "each"));
         List.of("list/0", "list/1", "each/0", "each/1", "sum").forEach(step -> run(step, !step.equals("list/1"), ""));
 

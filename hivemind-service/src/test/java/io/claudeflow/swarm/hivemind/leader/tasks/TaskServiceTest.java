@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.term.LedgerWaiters;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Caller;
@@ -17,7 +18,6 @@ import io.claudeflow.swarm.hivemind.port.TaskRequests.Seen;
 import io.claudeflow.swarm.hivemind.sim.QuietSwarm;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
@@ -122,7 +122,7 @@ class TaskServiceTest {
         noAgent();
         get(service().submit(USER, new Draft(ID, "", SPEC, ""), Duration.ZERO));
         assertFalse(swarm.leader()
-                .handle(new HivemindCommand.SubmitTask("t1", TaskOrigin.KUBERNETES, "ns", "t1", "demo-user", 1, SPEC,
+                .handle(Fixtures.submitTask("t1", TaskOrigin.KUBERNETES, "ns", "t1", "demo-user", 1, SPEC,
                         ""))
                 .failed());
         for (var foreign : List.of("t1", UID, "nothing")) {
@@ -266,7 +266,7 @@ class TaskServiceTest {
     @Test
     void aPersonMayAskWhyASwarmTaskWaits() {
         get(swarm.leader()
-                .handle(new HivemindCommand.SubmitTask("swt", TaskOrigin.KUBERNETES, "ns", "t", "", 1,
+                .handle(Fixtures.submitTask("swt", TaskOrigin.KUBERNETES, "ns", "t", "", 1,
                         SPEC.with(new Matching("codr", List.of(), List.of(), Map.of())), "")));
         assertEquals("no agent of type codr",
                 String.valueOf(get(service().placement(USER, "swt")).message()).split(";", 2)[0]);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -48,11 +49,11 @@ class AdaptiveTest {
     }
 
     private static Subtask sub(String name, String... dependsOn) {
-        return new Subtask(name, "run " + name, List.of(dependsOn), null, null, List.of(), 0, false);
+        return Fixtures.subtask(name, "run " + name, List.of(dependsOn), null, null, List.of(), 0, false);
     }
 
     private static Subtask items(int count) {
-        return new Subtask("f", "run f", List.of(), null, null,
+        return Fixtures.subtask("f", "run f", List.of(), null, null,
                 IntStream.range(0, count).mapToObj(String::valueOf).toList(), 0, false);
     }
 
@@ -84,7 +85,7 @@ class AdaptiveTest {
     }
 
     private void end(String uid, String path, String agent, Ending ending, long millis, String value) {
-        ledger.apply(new LedgerCommand.StepFinished(new StepKey(uid, path, step(uid, path).begun()), agent, ending, 0,
+        ledger.apply(Fixtures.stepFinished(new StepKey(uid, path, step(uid, path).begun()), agent, ending, 0,
                 value, false, millis, "", value));
     }
 

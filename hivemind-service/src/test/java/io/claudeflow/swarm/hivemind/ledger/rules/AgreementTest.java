@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.Voter;
@@ -74,7 +75,7 @@ class AgreementTest {
     }
 
     private void end(String path, String agent, Ending ending, String answer) {
-        ledger.apply(new LedgerCommand.StepFinished(new StepKey("t", path, 1), agent, ending, 0, answer, false, 1, "",
+        ledger.apply(Fixtures.stepFinished(new StepKey("t", path, 1), agent, ending, 0, answer, false, 1, "",
                 answer.strip()));
     }
 

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.ledger.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -61,7 +62,7 @@ class CheckRulesTest {
     }
 
     private void run(String path, LedgerCommand.Ending ending, int exitCode) {
-        ledger.apply(new LedgerCommand.StepFinished(start(path), "a", ending, exitCode, "output", false, 1, "why"));
+        ledger.apply(Fixtures.stepFinished(start(path), "a", ending, exitCode, "output", false, 1, "why"));
     }
 
     private void patch(int candidate, int bytes, String changedTest) {
@@ -81,7 +82,7 @@ class CheckRulesTest {
         var content = Patches.content(
                 Objects.requireNonNull(ledger.task("t").step(StepKey.CANDIDATE + candidate)).output(), "",
                 ledger.decision("t").rules());
-        ledger.apply(new LedgerCommand.StepFinished(start(StepKey.CHECK + candidate), "a",
+        ledger.apply(Fixtures.stepFinished(start(StepKey.CHECK + candidate), "a",
                 LedgerCommand.Ending.SUCCEEDED, 0, "", false, millis, "", content));
     }
 
@@ -187,7 +188,7 @@ class CheckRulesTest {
 
     private void retry(boolean reopensVote, Map<String, String> corrections) {
         ledger.apply(
-                new LedgerCommand.Rerun("t", ledger.task("t").about().generation() + 1, false, Map.of(), List.of(),
+                Fixtures.rerun("t", ledger.task("t").about().generation() + 1, false, Map.of(), List.of(),
                         null, corrections, reopensVote),
                 new LedgerCommand.Elect("t", rules.withCheckRules(), PatchSettings.electorate(rules)));
     }

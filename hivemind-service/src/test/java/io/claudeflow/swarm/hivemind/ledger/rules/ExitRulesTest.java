@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.ledger.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
@@ -43,7 +44,7 @@ class ExitRulesTest {
     private void run(String path, Ending ending) {
         var key = ledger.task("t").key(Objects.requireNonNull(ledger.task("t").step(path)));
         ledger.apply(new LedgerCommand.Assign(key, Samples.assignment("a")));
-        ledger.apply(new LedgerCommand.StepFinished(key, "a", ending, ending == Ending.FAILED ? 3 : 0, "of " + path,
+        ledger.apply(Fixtures.stepFinished(key, "a", ending, ending == Ending.FAILED ? 3 : 0, "of " + path,
                 false, 1, ""));
     }
 
@@ -63,7 +64,7 @@ class ExitRulesTest {
             assertEquals(Arrays.asList(phase, reason, "of ", round), Arrays.asList(outcome().phase(),
                     outcome().reason(), outcome().result(), ledger.state("t").attempts()));
             assertEquals(exit == Ending.FAILED, String.valueOf(outcome().message()).contains("onExit failed"));
-            ledger.apply(new LedgerCommand.Rerun("t", round + 1L, true, Map.of()));
+            ledger.apply(new LedgerCommand.Rerun("t", round + 1L, true, Map.of(), List.of(), null, Map.of(), false, List.of()));
         }
     }
 
@@ -87,7 +88,7 @@ class ExitRulesTest {
     void aRetryDoesNotRepeatWorkThatHasCompleted() {
         run("", Ending.SUCCEEDED);
         run(StepKey.EXIT, Ending.FAILED);
-        ledger.apply(new LedgerCommand.Rerun("t", 2, false, Map.of()), new LedgerCommand.Update("t", 3, true, 50));
+        ledger.apply(new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of(), null, Map.of(), false, List.of()), new LedgerCommand.Update("t", 3, true, 50));
         run(StepKey.EXIT, Ending.SUCCEEDED);
         assertEquals(Arrays.asList(TaskPhase.COMPLETED, "completed", "of "),
                 Arrays.asList(outcome().phase(), outcome().message(), outcome().result()));

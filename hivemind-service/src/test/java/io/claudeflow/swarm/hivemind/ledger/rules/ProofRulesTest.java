@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
+import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.StepFinished;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.patch.Jury;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
@@ -42,7 +45,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProofRulesTest {
-
     private final TestLedger ledger = new TestLedger();
 
     private void begin(int candidates, int repairs, TestFinding baseline) {
@@ -87,10 +89,10 @@ class ProofRulesTest {
     /** Ends a baseline or a proof. */
     private void report(String path, TestFinding finding) {
         var key = start(path);
-        ledger.apply(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED,
+        ledger.apply(new StepFinished(key, "a", Ending.SUCCEEDED,
                 finding == TestFinding.CHECK_PASSED ? 0 : 1, "output of " + path, false, 1, "", "",
-                new StepOutput(key.attempt(), 0, List.of(), List.of(), "", "", List.of(), List.of(), "", 0, "", false,
-                        new StepOutput.Tests(finding, List.of("test_a.py")))));
+                Fixtures.stepOutput(key.attempt(), 0, List.of(), List.of(), "", "", List.of(), List.of(), "", 0, "",
+                        false, new StepOutput.Tests(finding, List.of("test_a.py")))));
     }
 
     private void round(int candidate, int bytes, TestFinding finding, boolean passes) {
@@ -99,15 +101,14 @@ class ProofRulesTest {
 
     private void round(int candidate, int bytes, TestFinding finding, String changedTest, boolean passes) {
         var key = start(StepKey.CANDIDATE + candidate);
-        var output = new StepOutput(key.attempt(), 0,
+        var output = Fixtures.stepOutput(key.attempt(), 0,
                 List.of(new DataPiece(DataPiece.Kind.CHANGES, key.path(), key.attempt(), "d" + bytes, bytes)),
                 List.of(), "", "", List.of(), List.of(), "", bytes, changedTest, false,
                 new StepOutput.Tests(finding, List.of()));
         ledger.apply(new LedgerCommand.StepCheckpoint(key, "a", key.attempt(), Blob.of(new byte[1])),
-                new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "done", false, 1, "", "",
-                        output));
-        ledger.apply(new LedgerCommand.StepFinished(start(StepKey.CHECK + candidate), "a",
-                passes ? LedgerCommand.Ending.SUCCEEDED : LedgerCommand.Ending.FAILED, passes ? 0 : 1, "output", false,
+                new StepFinished(key, "a", Ending.SUCCEEDED, 0, "done", false, 1, "", "", output));
+        ledger.apply(Fixtures.stepFinished(start(StepKey.CHECK + candidate), "a",
+                passes ? Ending.SUCCEEDED : Ending.FAILED, passes ? 0 : 1, "output", false,
                 1, "", Patches.content(output, "", ledger.decision("t").rules())));
     }
 
@@ -120,8 +121,7 @@ class ProofRulesTest {
         assertTrue(String.valueOf(TaskStates.of(task(), null).progressMessage())
                 .endsWith("; a step waits for the swarm's model gateway: it is away"));
 
-        ledger.apply(
-                new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.FAILED, 1, "", false, 1, "", "", null));
+        ledger.apply(new StepFinished(key, "a", Ending.FAILED, 1, "", false, 1, "", "", null));
         assertEquals(new Step.Progress(null, ""), step(StepKey.CANDIDATE + 0).progress());
     }
 
@@ -131,9 +131,8 @@ class ProofRulesTest {
         begin(1, 1, TestFinding.CHECK_PASSED, Map.of(), Map.of(), proof);
         var key = start(StepKey.CANDIDATE + 0);
         ledger.apply(new LedgerCommand.StepCheckpoint(key, "a", 1, Blob.of(new byte[1])),
-                new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "done", false, 1, "", "",
-                        null));
-        ledger.apply(new LedgerCommand.StepFinished(start(StepKey.CHECK + 0), "a", LedgerCommand.Ending.TIMED_OUT, 143,
+                new StepFinished(key, "a", Ending.SUCCEEDED, 0, "done", false, 1, "", "", null));
+        ledger.apply(new StepFinished(start(StepKey.CHECK + 0), "a", Ending.TIMED_OUT, 143,
                 "", false, 1, "too slow", "", null));
 
         assertEquals(List.of(proof ? "candidate/0" : "check/0"), open());
@@ -165,8 +164,8 @@ class ProofRulesTest {
         assertEquals(List.of(), open());
         assertEquals("candidate/2 was chosen; 3 of 3 candidates passed the check (TestsFailWithoutFix)", outcome());
         assertEquals(new Proof(true, Proof.TESTS_FAIL_WITHOUT_FIX,
-                "Proven: the patch's tests in test_a.py fail without its fix, and pass with it.", List.of("test_a.py")),
-                TaskStates.of(task(), null).output().proof());
+                "Proven: the patch's tests in test_a.py fail without its fix, and pass with it.", List.of("test_a.py"),
+                null, null), TaskStates.of(task(), null).output().proof());
         assertEquals(List.of(), TaskStates.of(task(), null).output().warnings());
         var vote = VoteSummary.of(task(), null);
         assertEquals("it is the only candidate that had a proven patch", vote.reason());
@@ -223,8 +222,8 @@ class ProofRulesTest {
         round(0, 5, TestFinding.TESTS_AND_FIX, true);
         switch (how) {
             case "disturbed" -> report("check/proof-0", TestFinding.CHECK_DISTURBED);
-            case "set-up" -> ledger.apply(new LedgerCommand.StepFinished(start("check/proof-0"), "a",
-                    LedgerCommand.Ending.FAILED, 1, "", false, 1, "the set-up has failed"));
+            case "set-up" -> ledger.apply(Fixtures.stepFinished(start("check/proof-0"), "a",
+                    Ending.FAILED, 1, "", false, 1, "the set-up has failed"));
             default -> {
                 start("check/proof-0");
                 ledger.tick(121_000);
@@ -237,8 +236,7 @@ class ProofRulesTest {
     void aProofWhoseAgentHasGoneRunsAgain() {
         begin(1, 0, TestFinding.CHECK_PASSED);
         round(0, 5, TestFinding.TESTS_AND_FIX, true);
-        ledger.apply(new LedgerCommand.StepFinished(start("check/proof-0"), "a", LedgerCommand.Ending.CANCELLED, 143,
-                "", false, 1, ""));
+        ledger.apply(Fixtures.stepFinished(start("check/proof-0"), "a", Ending.CANCELLED, 143, "", false, 1, ""));
         ledger.tick(60_000);
         report("check/proof-0", TestFinding.CHECK_FAILED);
         assertEquals("candidate/0 was chosen; 1 of 1 candidates passed the check (TestsFailWithoutFix)", outcome());
@@ -281,7 +279,7 @@ class ProofRulesTest {
         begin(1, 2, TestFinding.CHECK_PASSED);
         round(0, 5, TestFinding.NO_TESTS, true);
         if (modelFails) {
-            ledger.apply(new LedgerCommand.StepFinished(start("candidate/0"), "a", LedgerCommand.Ending.BUDGET_SPENT,
+            ledger.apply(Fixtures.stepFinished(start("candidate/0"), "a", Ending.BUDGET_SPENT,
                     -1, "", false, 1, "no tokens"));
         } else {
             round(0, 6, TestFinding.TESTS_AND_FIX, false);

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.ledger.rules;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -80,7 +81,7 @@ class RepairsTest {
     }
 
     private void check(int candidate, boolean passes) {
-        ledger.apply(new LedgerCommand.StepFinished(start(StepKey.CHECK + candidate), "a",
+        ledger.apply(Fixtures.stepFinished(start(StepKey.CHECK + candidate), "a",
                 passes ? LedgerCommand.Ending.SUCCEEDED : LedgerCommand.Ending.FAILED, passes ? 0 : 1,
                 "output " + candidate, false, 1, "",
                 Patches.content(step(StepKey.CANDIDATE + candidate).output(), "", ledger.decision("t").rules())));
@@ -148,7 +149,7 @@ class RepairsTest {
         round(0, 5, false);
         round(1, 6, false);
         for (var limit : List.of("0", "1", "0")) {
-            ledger.apply(new LedgerCommand.Rerun("t", ledger.task("t").about().generation() + 1, false, Map.of(),
+            ledger.apply(Fixtures.rerun("t", ledger.task("t").about().generation() + 1, false, Map.of(),
                     List.of(), null, limit.equals("0") ? Map.of("check", "other") : Map.of(TaskScripts.REPAIRS, limit),
                     true));
             assertEquals(Integer.parseInt(limit), PatchSettings.repairLimit(ledger.task("t")));

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.ledger.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
@@ -125,7 +126,7 @@ class ReplayTest {
         var subtasks = new ArrayList<Subtask>();
         for (int n = random.nextInt(5); n >= 0; n--) {
             var needed = subtasks.stream().filter(_ -> random.nextBoolean()).map(Subtask::name).toList();
-            var subtask = new Subtask("s" + n, "x", needed, null, random.nextInt(4) == 0 ? "maybe" : null, List.of(),
+            var subtask = Fixtures.subtask("s" + n, "x", needed, null, random.nextInt(4) == 0 ? "maybe" : null, List.of(),
                     random.nextInt(4), random.nextInt(3) == 0);
             subtasks.add(random.nextBoolean() ? subtask.each(Collections.nCopies(random.nextInt(12), "i")) : subtask);
         }
@@ -175,11 +176,11 @@ class ReplayTest {
         }
         var by = holder.agentUid();
         return switch (random.nextInt(20)) {
-            case 0 -> new LedgerCommand.StepFinished(key, by, LedgerCommand.Ending.FAILED, 1, "bad", false, 5, "");
+            case 0 -> Fixtures.stepFinished(key, by, LedgerCommand.Ending.FAILED, 1, "bad", false, 5, "");
             case 1 -> new LedgerCommand.StepCheckpoint(key, by, step.begun(), Blob.of(new byte[3]));
             case 2 -> new LedgerCommand.HandBackStep(key, by, null);
             case 3, 4, 5, 6, 7, 8, 9, 10 -> new LedgerCommand.StepStarted(key, by);
-            default -> new LedgerCommand.StepFinished(key, by, LedgerCommand.Ending.SUCCEEDED, 0,
+            default -> Fixtures.stepFinished(key, by, LedgerCommand.Ending.SUCCEEDED, 0,
                     "r".repeat(random.nextInt(40) == 0 ? 65_000 : 2), false, 5, "");
         };
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
@@ -25,8 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /** Reruns and items from results, with one agent whose runs the test decides. */
 class RerunTest {
-    private static final Subtask LIST = new Subtask("list", "ls", List.of(), null, null, List.of(), 0, false);
-    private static final Subtask EACH = new Subtask("each", "wc", List.of(), null, null, List.of(), 0, false);
+    private static final Subtask LIST = Fixtures.subtask("list", "ls", List.of(), null, null, List.of(), 0, false);
+    private static final Subtask EACH = Fixtures.subtask("each", "wc", List.of(), null, null, List.of(), 0, false);
 
     private final TestLedger ledger = new TestLedger();
 
@@ -45,14 +46,14 @@ class RerunTest {
         var key = task.key(Objects.requireNonNull(task.step(path)));
         assertEquals(new LedgerResult.Verdict(LedgerResult.Verdict.Kind.STORED),
                 ledger.apply(new LedgerCommand.Assign(key, Samples.assignment("a")),
-                        new LedgerCommand.StepFinished(key, "a",
+                        Fixtures.stepFinished(key, "a",
                                 exitCode == 0 ? LedgerCommand.Ending.SUCCEEDED : LedgerCommand.Ending.FAILED,
                                 exitCode, "#" + key.attempt(), false, 5,
                                 exitCode == 0 ? "" : "exit code " + exitCode + ": bad")));
     }
 
     private LedgerResult rerun(long generation, boolean all) {
-        return ledger.apply(new LedgerCommand.Rerun("t", generation, all, Map.of("round", String.valueOf(generation))));
+        return ledger.apply(new LedgerCommand.Rerun("t", generation, all, Map.of("round", String.valueOf(generation)), List.of(), null, Map.of(), false, List.of()));
     }
 
     private List<String> waiting() {

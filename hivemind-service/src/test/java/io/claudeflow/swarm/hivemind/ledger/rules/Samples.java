@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -56,7 +57,7 @@ public final class Samples {
     public static LedgerCommand.StepFinished finished(String task, int attempt, String agent,
             LedgerCommand.Ending ending) {
         int exit = ending == LedgerCommand.Ending.SUCCEEDED ? 0 : 1;
-        return new LedgerCommand.StepFinished(new StepKey(task, "", attempt), agent, ending, exit,
+        return Fixtures.stepFinished(new StepKey(task, "", attempt), agent, ending, exit,
                 "out of " + attempt, false, 5, "");
     }
 }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.ledger.rules;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -39,7 +40,7 @@ final class TestVote {
                 .executor("llm")
                 .strategy(Strategy.CONSENSUS)
                 .parameters(parameters)
-                .llm(new LlmSettings(List.of("shell"), List.of(), null, null, null).withModels(models))
+                .llm(new LlmSettings(List.of("shell"), List.of(), null, null, null, List.of(), null).withModels(models))
                 .workspace(new Workspace(List.of(new Workspace.Input("", "sha256:0", null, null, null)), null, null))
                 .consensus(new DecisionSettings(settings).or("check.task", "test"))
                 .build();
@@ -58,7 +59,7 @@ final class TestVote {
     }
 
     void retry(Map<String, String> corrections) {
-        ledger.apply(new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of(), null, corrections, true));
+        ledger.apply(Fixtures.rerun("t", 2, false, Map.of(), List.of(), null, corrections, true));
         elect();
     }
 
@@ -151,7 +152,7 @@ final class TestVote {
     }
 
     private static StepOutput output(StepKey key, int bytes, String changedTest, StepOutput.Tests tests) {
-        return new StepOutput(key.attempt(), 0,
+        return Fixtures.stepOutput(key.attempt(), 0,
                 bytes == 0
                         ? List.of()
                         : List.of(new DataPiece(DataPiece.Kind.CHANGES, key.path(), key.attempt(), "d" + bytes, bytes)),

@@ -78,7 +78,7 @@ class WaitingAndJobsTest {
     }
 
     private static JobAttempt wanted(int attempt) {
-        return new JobAttempt(new StepKey("t", "", attempt), false);
+        return new JobAttempt(new StepKey("t", "", attempt), false, Map.of());
     }
 
     private List<String> kinds() {

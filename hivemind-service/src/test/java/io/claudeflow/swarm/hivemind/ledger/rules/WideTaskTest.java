@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskLimits;
@@ -31,7 +32,7 @@ class WideTaskTest {
     }
 
     private static Subtask items(String name, int count, String item, int parallelism) {
-        return new Subtask(name, ":", List.of(), null, null, Collections.nCopies(count, item), parallelism, false);
+        return Fixtures.subtask(name, ":", List.of(), null, null, Collections.nCopies(count, item), parallelism, false);
     }
 
     private static TaskSpec spec(Subtask... subtasks) {
@@ -47,7 +48,7 @@ class WideTaskTest {
         var agent = "a" + item % 200;
         ledger.apply(new LedgerCommand.Assign(key, Samples.assignment(agent)),
                 new LedgerCommand.StepCheckpoint(key, agent, 1, Blob.of(new byte[1])),
-                new LedgerCommand.StepFinished(key, agent, LedgerCommand.Ending.SUCCEEDED, 0, result, false, 1, ""));
+                Fixtures.stepFinished(key, agent, LedgerCommand.Ending.SUCCEEDED, 0, result, false, 1, ""));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.DecideSubtask;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
@@ -46,15 +47,15 @@ class WorkflowTest {
     }
 
     private static Subtask sub(String name, String... dependsOn) {
-        return new Subtask(name, "run " + name, List.of(dependsOn), null, null, List.of(), 0, false);
+        return Fixtures.subtask(name, "run " + name, List.of(dependsOn), null, null, List.of(), 0, false);
     }
 
     private static Subtask when(String name, String condition, String... dependsOn) {
-        return new Subtask(name, "run " + name, List.of(dependsOn), null, condition, List.of(), 0, false);
+        return Fixtures.subtask(name, "run " + name, List.of(dependsOn), null, condition, List.of(), 0, false);
     }
 
     private static Subtask optional(String name, String... dependsOn) {
-        return new Subtask(name, "run " + name, List.of(dependsOn), null, null, List.of(), 0, true);
+        return Fixtures.subtask(name, "run " + name, List.of(dependsOn), null, null, List.of(), 0, true);
     }
 
     private void submit(String script, boolean failFast, Subtask... subtasks) {
@@ -88,7 +89,7 @@ class WorkflowTest {
         if (step(path).phase() == StepPhase.WAITING) {
             assign(path);
         }
-        ledger.apply(new LedgerCommand.StepFinished(new StepKey("t", path, step(path).begun()), "a", ending, 0, result,
+        ledger.apply(Fixtures.stepFinished(new StepKey("t", path, step(path).begun()), "a", ending, 0, result,
                 false, 1, ""));
     }
 
@@ -130,7 +131,7 @@ class WorkflowTest {
 
     @Test
     void aSequentialTaskDoesOneThingAtATimeInTheOrderOfItsList() {
-        var items = new Subtask("b", "run b", List.of(), null, null, List.of("x", "y"), 0, true);
+        var items = Fixtures.subtask("b", "run b", List.of(), null, null, List.of("x", "y"), 0, true);
         submit("", false, Strategy.SEQUENTIAL, sub("a", "c"), items, sub("c"));
         assertEquals("[:BLOCKED, a:BLOCKED, b/0:WAITING, b/1:QUEUED, c:BLOCKED]", phases());
         end("sub/b/0", Ending.FAILED, "no");
@@ -152,7 +153,7 @@ class WorkflowTest {
 
     @Test
     void itemsFanOutAsManyAtOnceAsAllowed() {
-        submit("", true, new Subtask("f", "x", List.of(), null, null, List.of("x", "y\"", "z"), 2, false), sub("g"));
+        submit("", true, Fixtures.subtask("f", "x", List.of(), null, null, List.of("x", "y\"", "z"), 2, false), sub("g"));
         assertEquals("[:BLOCKED, f/0:WAITING, f/1:WAITING, f/2:QUEUED, g:WAITING]", phases());
         done("sub/f/1", "b");
         assertEquals("[:BLOCKED, f/0:WAITING, f/1:COMPLETED, f/2:WAITING, g:WAITING]", phases());
@@ -215,7 +216,7 @@ class WorkflowTest {
 
     @Test
     void progressCountsWhatRan() {
-        submit("", true, new Subtask("part", "x", List.of(), null, null, List.of("a", "b", "c", "d"), 1, false));
+        submit("", true, Fixtures.subtask("part", "x", List.of(), null, null, List.of("a", "b", "c", "d"), 1, false));
         end("sub/part/0", Ending.FAILED, "");
         var state = ledger.state("t");
         assertEquals(TaskPhase.FAILED, state.phase());
@@ -231,10 +232,10 @@ class WorkflowTest {
         assertEquals(60_000, Objects.requireNonNull(Objects.requireNonNull(outcome()).result()).length());
 
         submit("u", "", true, Strategy.PARALLEL,
-                new Subtask("a", "x", List.of(), null, null, List.of("1", "2"), 0, false));
+                Fixtures.subtask("a", "x", List.of(), null, null, List.of("1", "2"), 0, false));
         for (var item : List.of("sub/a/0", "sub/a/1")) {
             ledger.apply(new LedgerCommand.Assign(new StepKey("u", item, 1), assignment("a")),
-                    new LedgerCommand.StepFinished(new StepKey("u", item, 1), "a", Ending.SUCCEEDED, 0,
+                    Fixtures.stepFinished(new StepKey("u", item, 1), "a", Ending.SUCCEEDED, 0,
                             "x".repeat(60_000), false, 1, "", ""));
         }
         var cut = Objects.requireNonNull(ledger.task("u").outcome());

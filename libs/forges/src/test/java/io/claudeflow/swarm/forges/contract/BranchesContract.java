@@ -80,7 +80,7 @@ public interface BranchesContract {
         assertEquals(new Branches.Pushed.ChangedByPerson(byPerson),
                 project.forge.branches().push(commit(base, true, appended, one)));
         assertEquals(byPerson, clone.fetch(BRANCH).getFirst());
-        assertEquals(new Branches.Pushed.Done(replaced),
+        assertEquals(new Branches.Pushed.Done(replaced, List.of(), List.of()),
                 project.forge.branches().push(commit(base, false, byPerson, one)));
 
         assertEquals(new Branches.Pushed.Unchanged(),

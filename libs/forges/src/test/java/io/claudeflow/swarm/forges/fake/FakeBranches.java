@@ -89,7 +89,7 @@ record FakeBranches(FakeForge forge, FakeRepository repository) implements Branc
         var tip = repository.branches.containsKey(commit.branch()) ? repository.tip(commit.branch()).id() : "";
         return tip.equals(commit.base())
                 ? move(commit, tip, files)
-                : findPushed(commit, tip).<Pushed>map(Pushed.Done::new)
+                : findPushed(commit, tip).<Pushed>map(found -> new Pushed.Done(found, List.of(), List.of()))
                         .orElseGet(() -> new Pushed.ChangedByPerson(tip));
     }
 
@@ -99,7 +99,7 @@ record FakeBranches(FakeForge forge, FakeRepository repository) implements Branc
         boolean appends = commit.placement() == Placement.APPEND;
         if (tip != null && tip.bySwarm()) {
             if (tip.files().equals(files) && (appends || tip.parent().equals(parent))) {
-                return new Pushed.Done(tip.id());
+                return new Pushed.Done(tip.id(), List.of(), List.of());
             }
             parent = appends ? tip.id() : parent;
         } else if (tip != null && !tip.id().equals(commit.replaceable())) {

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.mesh.artifact;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,10 +23,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.zip.Deflater;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the artifacts in a step's folder, and unpacks their zip files. No path leads out of the folder. Blocking. */
@@ -36,7 +32,6 @@ public final class ArtifactFiles {
     public static final int MOST_PATHS = 32;
     /** The most files of one step. */
     public static final int MOST_FILES = 100_000;
-    private static final int BUFFER = 64 << 10;
     /** Zip's extra field "ASi Unix" with the mode 0755: its id, length, checksum, mode, and zeros for device, user and group. */
     private static final byte[] EXECUTABLE = HexFormat.of()
             .parseHex("6e75" + "0e00" + "bbfab850" + "ed81" + "0000000000000000");
@@ -114,26 +109,6 @@ public final class ArtifactFiles {
         if (!Files.exists(path) || !path.toRealPath().startsWith(folder)) {
             throw new IOException("a symbolic link leads '" + folder.relativize(path)
                     + "' out of the folder, or nowhere; use a copy instead of the link");
-        }
-    }
-
-    /**
-     * Writes the files without compression, and closes the stream.
-     *
-     * @deprecated the swarm no longer uses it; any zip library writes an archive that {@link #unpack} reads
-     */
-    @Deprecated
-    public static void pack(Path folder, Collection<Path> files, OutputStream target) throws IOException {
-        try (var zip = new ZipOutputStream(new BufferedOutputStream(target, BUFFER))) {
-            zip.setLevel(Deflater.NO_COMPRESSION);
-            for (var file : files) {
-                var entry = new ZipEntry(file.toString());
-                if (Files.isExecutable(folder.resolve(file))) {
-                    entry.setExtra(EXECUTABLE.clone());
-                }
-                zip.putNextEntry(entry);
-                Files.copy(folder.resolve(file), zip);
-            }
         }
     }
 

@@ -40,11 +40,6 @@ public record StoredArchive(String step, int attempt, int parts, long bytes, @Nu
     private static final String OWN = "task";
     private static final String SUBTASK = "sub.";
 
-    /** An archive of which the ledger has no record. */
-    public StoredArchive(String step, int attempt, int parts, long bytes) {
-        this(step, attempt, parts, bytes, null, null);
-    }
-
     /** The archive that the ledger has recorded, whether or not the memory still has it. */
     public static StoredArchive of(String label, DataPiece piece) {
         return new StoredArchive((piece.kind() == DataPiece.Kind.CHANGES ? CHANGES : "") + step(piece.step()),

@@ -18,12 +18,7 @@ public final class AutoscalerChannels {
 
     /** @param metrics the values of custom metrics that the mesh operator knows, by name; null from an older mesh operator */
     public record Evaluate(String clusterUid, ScalingPolicy policy, Fleet fleet,
-            @Nullable Map<String, Double> metrics) {
-        /** For a request without values of metrics. */
-        public Evaluate(String clusterUid, ScalingPolicy policy, Fleet fleet) {
-            this(clusterUid, policy, fleet, null);
-        }
-    }
+            @Nullable Map<String, Double> metrics) {}
 
     private AutoscalerChannels() {}
 }

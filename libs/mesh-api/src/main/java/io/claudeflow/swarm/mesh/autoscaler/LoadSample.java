@@ -25,28 +25,11 @@ public record LoadSample(int arrived, double mean, int queued, int running, int 
         queues = Objects.requireNonNullElse(queues, Map.of());
     }
 
-    /** A sample while no provider of language models is the limit. */
-    public LoadSample(int arrived, double mean, int queued, int running, int pendingTasks, int ended, int failed,
-            List<Timing> open, List<Timing> ends, Map<String, Integer> agentTypes, Map<String, Queue> queues) {
-        this(arrived, mean, queued, running, pendingTasks, ended, failed, open, ends, agentTypes, queues, false);
-    }
-
-    /** A sample in which no step waits for a type. */
-    public LoadSample(int arrived, double mean, int queued, int running, int pendingTasks, int ended, int failed,
-            List<Timing> open, List<Timing> ends, Map<String, Integer> agentTypes) {
-        this(arrived, mean, queued, running, pendingTasks, ended, failed, open, ends, agentTypes, Map.of());
-    }
-
     /**
      * @param age since it began to wait, at the end of the second
      * @param awaits the type of agent that it still waits for; null if it runs, or takes any type
      */
-    public record Timing(double age, double waited, double ran, @Nullable String awaits) {
-        /** A step that waits for no type. */
-        public Timing(double age, double waited, double ran) {
-            this(age, waited, ran, null);
-        }
-    }
+    public record Timing(double age, double waited, double ran, @Nullable String awaits) {}
 
     /** @param tasks the names of the first few */
     public record Queue(int steps, List<String> tasks) {}

@@ -31,11 +31,4 @@ public record BackupOrder(String clusterUid, Set<BackupPart> parts, @Nullable St
     public BackupOrder {
         parts = Set.copyOf(parts);
     }
-
-    /** @deprecated use the constructor with all components */
-    @Deprecated
-    public BackupOrder(String clusterUid, Set<BackupPart> parts, @Nullable String restoreFrom,
-            @Nullable Duration interval, Instant created, int keep, @Nullable String request) {
-        this(clusterUid, parts, restoreFrom, interval, created, keep, request, false, null);
-    }
 }

@@ -19,20 +19,8 @@ public record BackupReport(@Nullable List<Backup> backups, @Nullable String acti
         @Nullable String restored, @Nullable Answer answer, @Nullable Deletion deletion,
         @Nullable List<String> unsaved) {
 
-    /** @deprecated use the constructor with all components */
-    @Deprecated
-    public BackupReport(@Nullable List<Backup> backups, @Nullable String activity, @Nullable String problem,
-            @Nullable String restored, @Nullable Answer answer) {
-        this(backups, activity, problem, restored, answer, null, null);
-    }
-
     /** @param incomplete whether a part is missing, or was copied from an earlier backup */
-    public record Backup(String id, Instant createdAt, long bytes, boolean incomplete) {
-        /** A complete backup. */
-        public Backup(String id, Instant createdAt, long bytes) {
-            this(id, createdAt, bytes, false);
-        }
-    }
+    public record Backup(String id, Instant createdAt, long bytes, boolean incomplete) {}
 
     /** @param problem null: the backups are deleted */
     public record Deletion(String request, @Nullable String problem) {}

@@ -24,12 +24,7 @@ public sealed interface PartTransfer {
      * @param ended  whether it was that swarm's final backup; otherwise the swarm may still be running
      */
     record Import(long offset, byte[] bytes, boolean last, @Nullable String origin,
-            boolean ended) implements PartTransfer {
-        /** A page of unknown origin. */
-        public Import(long offset, byte[] bytes, boolean last) {
-            this(offset, bytes, last, null, false);
-        }
-    }
+            boolean ended) implements PartTransfer {}
 
     /**
      * @param items how many tasks, entries or models it adds to the count of its part

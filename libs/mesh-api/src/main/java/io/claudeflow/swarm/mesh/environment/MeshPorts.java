@@ -35,30 +35,6 @@ public final class MeshPorts {
     /** etcd's traffic between members. */
     public static final int ETCD_PEER = 2_380;
 
-    /**
-     * The port of the memory's Redis.
-     *
-     * @deprecated use {@code MemoryBackend.REDIS.port()}
-     */
-    @Deprecated
-    public static final int REDIS = 6_379;
-
-    /**
-     * The port of the memory's etcd.
-     *
-     * @deprecated use {@code MemoryBackend.ETCD.port()}
-     */
-    @Deprecated
-    public static final int ETCD = 2_379;
-
-    /**
-     * The port of the memory's Hazelcast members.
-     *
-     * @deprecated use {@code MemoryBackend.HAZELCAST.port()}
-     */
-    @Deprecated
-    public static final int HAZELCAST_MEMORY = 5_702;
-
     /** The local language model. */
     public static final int LLM = 7_450;
 

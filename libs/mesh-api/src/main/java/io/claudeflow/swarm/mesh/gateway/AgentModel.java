@@ -16,12 +16,6 @@ public record AgentModel(Choice choice, @Nullable Integer context, @Nullable Str
         specialization = List.copyOf(specialization);
     }
 
-    /** For a model that takes no PDFs. */
-    public AgentModel(Choice choice, @Nullable Integer context, @Nullable String instructions,
-            List<String> specialization, @Nullable String cognitivePattern) {
-        this(choice, context, instructions, specialization, cognitivePattern, null);
-    }
-
     /** The same agent with the model that a task has selected. */
     public AgentModel using(AgentModel named) {
         return new AgentModel(named.choice, named.context, instructions, specialization, cognitivePattern,

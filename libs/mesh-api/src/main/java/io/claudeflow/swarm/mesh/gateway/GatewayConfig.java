@@ -25,11 +25,6 @@ public record GatewayConfig(Map<String, Provider> providers, List<ToolServer> to
         languageModels = languageModels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(languageModels));
     }
 
-    /** Without named models. */
-    public GatewayConfig(Map<String, Provider> providers, List<ToolServer> tools, SwarmBudget budget) {
-        this(providers, tools, budget, Map.of());
-    }
-
     /** The keys of all providers and MCP servers. */
     public List<Key> keys() {
         return Stream.concat(providers.values().stream().flatMap(provider -> Stream.ofNullable(provider.key())),
@@ -53,12 +48,6 @@ public record GatewayConfig(Map<String, Provider> providers, List<ToolServer> to
             headers = Collections.unmodifiableMap(new TreeMap<>(headers));
             models = models == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(models));
             prices = prices == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(prices));
-        }
-
-        /** Without models, prices and a limit. */
-        public Provider(String endpoint, @Nullable Key key, Map<String, String> headers, @Nullable String ca,
-                boolean local) {
-            this(endpoint, key, headers, ca, local, Map.of(), Map.of(), 0);
         }
 
     }

@@ -64,11 +64,6 @@ public final class GatewayProtocol {
      * @param began the model with which its conversation began, if that has another provider or API
      */
     public record Run(StepKey step, AgentModel.Choice choice, AgentModel.@Nullable Choice began) {
-        /** For a step that has not moved. */
-        public Run(StepKey step, AgentModel.Choice choice) {
-            this(step, choice, null);
-        }
-
         public String header() {
             return Base64.getUrlEncoder().encodeToString(Json.write(this).getBytes(StandardCharsets.UTF_8));
         }
@@ -98,15 +93,7 @@ public final class GatewayProtocol {
      * @param error whether the tool reports a failure
      * @param lacksMedia whether the tool has also returned content that is not text
      */
-    public record ToolResult(String text, boolean error, boolean lacksMedia) {
-        /** @deprecated the note on content that is not text may be reworded; use {@link #lacksMedia} */
-        @Deprecated
-        public static final String LEFT_OUT = "[content of the type ";
-
-        public ToolResult(String text, boolean error) {
-            this(text, error, false);
-        }
-    }
+    public record ToolResult(String text, boolean error, boolean lacksMedia) {}
 
     /** An error in a shape that the SDKs of both OpenAI and Anthropic show. Only status 503 is worth repeating. */
     public static HttpReply error(Throwable cause) {

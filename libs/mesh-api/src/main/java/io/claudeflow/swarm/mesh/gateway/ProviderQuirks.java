@@ -155,12 +155,6 @@ public final class ProviderQuirks {
                     DEFAULTS_BY_STATUS.stream().filter(row -> row.status == status)).findFirst().orElse(OTHER);
         }
 
-        /** @deprecated the advice may be reworded; look for {@code TaskCodes.KEY_REFUSED} among the task's codes */
-        @Deprecated
-        public boolean isExplainedIn(String message) {
-            return !advice.isEmpty() && message.contains(advice);
-        }
-
         /** Whether the cause is in the provider, the account or the settings, so that the other items of a task would be refused too. */
         public boolean affectsAllCalls() {
             return List.of(DOWN, QUOTA, WORKSPACE, KEY, API, TOOLS, MODEL).contains(this);

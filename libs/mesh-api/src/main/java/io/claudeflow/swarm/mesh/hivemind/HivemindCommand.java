@@ -81,12 +81,6 @@ public sealed interface HivemindCommand {
             // Earlier releases send none.
             submittedBy = submittedBy == null ? "" : submittedBy;
         }
-
-        /** Without the name of a person. */
-        public SubmitTask(String taskUid, TaskOrigin origin, String namespace, String name, String submitter,
-                long generation, TaskSpec spec, String traceparent) {
-            this(taskUid, origin, namespace, name, submitter, generation, spec, traceparent, "");
-        }
     }
 
     /**
@@ -100,17 +94,7 @@ public sealed interface HivemindCommand {
     record UpdateTask(String taskUid, long generation, boolean suspend, int priority, @Nullable TaskSpec spec,
             @Nullable TaskBudget budget)
             implements
-                HivemindCommand {
-        /** Leaves the budget unchanged. */
-        public UpdateTask(String taskUid, long generation, boolean suspend, int priority, @Nullable TaskSpec spec) {
-            this(taskUid, generation, suspend, priority, spec, null);
-        }
-
-        /** Leaves the spec unchanged. */
-        public UpdateTask(String taskUid, long generation, boolean suspend, int priority) {
-            this(taskUid, generation, suspend, priority, null);
-        }
-    }
+                HivemindCommand {}
 
     /**
      * Runs a task that has ended again. Key: taskUid and generation. Answer: Committed; NotFound if the ledger no longer has the task, and
@@ -126,17 +110,6 @@ public sealed interface HivemindCommand {
             parameters = Map.copyOf(parameters);
             // Earlier releases send none.
             corrections = corrections == null ? Map.of() : Map.copyOf(corrections);
-        }
-
-        /** Leaves the scripts unchanged. */
-        public RerunTask(String taskUid, long generation, boolean all, Map<String, String> parameters,
-                @Nullable TaskBudget budget) {
-            this(taskUid, generation, all, parameters, budget, Map.of());
-        }
-
-        /** Leaves the budget unchanged. */
-        public RerunTask(String taskUid, long generation, boolean all, Map<String, String> parameters) {
-            this(taskUid, generation, all, parameters, null);
         }
 
     }
@@ -275,16 +248,6 @@ public sealed interface HivemindCommand {
      */
     record SetTopology(Topology topology, List<String> ringOrder, DecisionSettings consensus,
             long generation, SwarmModels models) implements HivemindCommand {
-        /** Without named language models. */
-        public SetTopology(Topology topology, List<String> ringOrder, DecisionSettings consensus, long generation) {
-            this(topology, ringOrder, consensus, generation, SwarmModels.NONE);
-        }
-
-        /** With default settings for decisions. */
-        public SetTopology(Topology topology, List<String> ringOrder, long generation) {
-            this(topology, ringOrder, DecisionSettings.NONE, generation);
-        }
-
         public SetTopology {
             // Earlier releases send none.
             models = models == null ? SwarmModels.NONE : models;
@@ -373,19 +336,7 @@ public sealed interface HivemindCommand {
      * @param quote its cost, which counts for as long as its tokens; null: the gateway is of a release that knows no limit on cost
      */
     record AdmitModelCall(long id, StepKey step, String agent, String provider, SwarmBudget budget, Instant since,
-            Duration hold, long estimate, int slots, @Nullable CallQuote quote) implements HivemindCommand {
-        /** Without a quote. */
-        public AdmitModelCall(long id, StepKey step, String agent, String provider, SwarmBudget budget, Instant since,
-                Duration hold, long estimate, int slots) {
-            this(id, step, agent, provider, budget, since, hold, estimate, slots, null);
-        }
-
-        /** For a call that does not count while it is in flight. */
-        public AdmitModelCall(long id, StepKey step, String agent, String provider, SwarmBudget budget, Instant since,
-                Duration hold) {
-            this(id, step, agent, provider, budget, since, hold, 0, 0);
-        }
-    }
+            Duration hold, long estimate, int slots, @Nullable CallQuote quote) implements HivemindCommand {}
 
     /**
      * Names the admitted calls of one gateway that have not ended. The leader forgets a call that is not named every few seconds. Answer:
@@ -401,11 +352,6 @@ public sealed interface HivemindCommand {
             recent = recent == null ? List.of() : List.copyOf(recent);
         }
 
-        /** Without recent calls. */
-        public ReportCalls(SwarmBudget budget, List<AdmitModelCall> inFlight) {
-            this(budget, inFlight, 0, List.of());
-        }
-
         /** The calls that were admitted within one second. */
         public record Recent(String provider, long secondsAgo, long calls) {}
     }
@@ -417,23 +363,7 @@ public sealed interface HivemindCommand {
      * @param basis that of the cost; null: {@link CostBasis#NONE}
      */
     record RecordUsage(long id, String taskUid, TokenUsage usage, long period, @Nullable String model,
-            @Nullable BigDecimal cost, boolean overloaded, @Nullable CostBasis basis) implements HivemindCommand {
-        /** With a cost that has no currency. */
-        public RecordUsage(long id, String taskUid, TokenUsage usage, long period, @Nullable String model,
-                @Nullable BigDecimal cost, boolean overloaded) {
-            this(id, taskUid, usage, period, model, cost, overloaded, null);
-        }
-
-        public RecordUsage(long id, String taskUid, TokenUsage usage, long period, @Nullable String model,
-                @Nullable BigDecimal cost) {
-            this(id, taskUid, usage, period, model, cost, false);
-        }
-
-        /** Without the model. */
-        public RecordUsage(long id, String taskUid, TokenUsage usage, long period) {
-            this(id, taskUid, usage, period, null, null);
-        }
-    }
+            @Nullable BigDecimal cost, boolean overloaded, @Nullable CostBasis basis) implements HivemindCommand {}
 
     /**
      * Asks whether a step may call a tool of an MCP server, and uses up the approval if the call needs one. Key: id. Answer: CallAdmitted.
@@ -442,13 +372,7 @@ public sealed interface HivemindCommand {
      * @param approve whether the SwarmCluster asks for an approval
      */
     record AdmitToolCall(long id, StepKey step, String agent, String server, String tool, String arguments,
-            boolean repeatable, boolean approve, @Nullable List<String> serverTools) implements HivemindCommand {
-        /** Without the names of the server's tools, against which the task's {@code approve} is checked. */
-        public AdmitToolCall(long id, StepKey step, String agent, String server, String tool, String arguments,
-                boolean repeatable, boolean approve) {
-            this(id, step, agent, server, tool, arguments, repeatable, approve, null);
-        }
-    }
+            boolean repeatable, boolean approve, @Nullable List<String> serverTools) implements HivemindCommand {}
 
     /** A command and the SwarmCluster that it is meant for. */
     record Request(String clusterUid, @Nullable Long epoch, HivemindCommand command) {}

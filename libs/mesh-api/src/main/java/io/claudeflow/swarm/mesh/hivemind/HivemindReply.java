@@ -62,16 +62,6 @@ public sealed interface HivemindReply {
             proofOutput = Objects.requireNonNullElse(proofOutput, "");
             model = Objects.requireNonNullElse(model, "");
         }
-
-        /** For a task that names no model. */
-        public Evidence(String baseline, String checkOutput, String reason, String proofOutput) {
-            this(baseline, checkOutput, reason, proofOutput, "");
-        }
-
-        /** For a patch that had no proof. */
-        public Evidence(String baseline, String checkOutput, String reason) {
-            this(baseline, checkOutput, reason, "");
-        }
     }
 
     /** Those of the requested tasks that the ledger has. */
@@ -105,11 +95,6 @@ public sealed interface HivemindReply {
         public Artifacts {
             // Earlier releases send none.
             outvoted = outvoted == null ? List.of() : outvoted;
-        }
-
-        /** Without the changes of candidates that have lost. */
-        public Artifacts(List<Archive> recorded, List<StepKey> unrecorded, List<StepKey> underWay) {
-            this(recorded, unrecorded, underWay, List.of());
         }
 
         /** @param label names the step for people */

@@ -31,7 +31,7 @@ public record ItemSettings(Each each, @Nullable String reuse) {
     public static final String EXTRACT_PREFIX = "extract-";
 
     private static final Pattern EXTRACT_NAME = Pattern.compile(EXTRACT_PREFIX + "[0-9a-f]{16}");
-    private static final Each PLAIN = new Each(null, null, null, null);
+    private static final Each PLAIN = new Each(null, null, null, null, null, null, null);
     private static final ItemSettings NONE = new ItemSettings(PLAIN, null);
 
     public ItemSettings {
@@ -40,31 +40,14 @@ public record ItemSettings(Each each, @Nullable String reuse) {
 
     /** As {@code spec.each} of a SwarmTask. */
     public record Each(@Nullable String pattern, @Nullable Boolean isolate, @Nullable String data,
-            @Nullable Boolean stdin, @Nullable Boolean raw, @Nullable Boolean cut, @Nullable Boolean sources) {
-        /** With the fields of release 0.4.0. */
-        public Each(@Nullable String pattern, @Nullable Boolean isolate, @Nullable String data,
-                @Nullable Boolean stdin, @Nullable Boolean raw, @Nullable Boolean cut) {
-            this(pattern, isolate, data, stdin, raw, cut, null);
-        }
-
-        /** With the fields of release 0.3.0. */
-        public Each(@Nullable String pattern, @Nullable Boolean isolate, @Nullable String data,
-                @Nullable Boolean stdin) {
-            this(pattern, isolate, data, stdin, null, null);
-        }
-    }
+            @Nullable Boolean stdin, @Nullable Boolean raw, @Nullable Boolean cut, @Nullable Boolean sources) {}
 
     /**
      * A result that is kept for later tasks. Its JSON is a stored format.
      *
      * @param doubts as in {@link ItemSources}, after the model was asked for missing rows; null: nobody has looked for such rows
      */
-    public record Kept(String result, List<String> warnings, @Nullable List<String> doubts) {
-        /** With the fields of release 0.5.0. */
-        public Kept(String result, List<String> warnings) {
-            this(result, warnings, null);
-        }
-    }
+    public record Kept(String result, List<String> warnings, @Nullable List<String> doubts) {}
 
     public static ItemSettings of(String agentFields) {
         return agentFields.isEmpty() ? NONE : Json.read(agentFields, ItemSettings.class);

@@ -37,7 +37,7 @@ public record ItemSources(String status, Map<String, Value> values, @Nullable St
         doubts = doubts == null || doubts.isEmpty() ? null : List.copyOf(doubts);
     }
 
-    /** With the fields of release 0.5.0. */
+    /** Creates the sources without a digest and without doubts. */
     public ItemSources(String status, Map<String, Value> values) {
         this(status, values, null, null);
     }
@@ -58,7 +58,7 @@ public record ItemSources(String status, Map<String, Value> values, @Nullable St
             @Nullable String before, @Nullable String match, @Nullable String after, @Nullable String doubt) {
         public static final Value NOT_FOUND = new Value(false, null, null, null, null, null, null, null);
 
-        /** With the fields of release 0.5.0. */
+        /** Creates a value without a doubt. */
         public Value(boolean found, @Nullable String file, @Nullable Integer page, @Nullable Integer line,
                 @Nullable String column, @Nullable String before, @Nullable String match, @Nullable String after) {
             this(found, file, page, line, column, before, match, after, null);

@@ -15,9 +15,4 @@ public record JobAttempt(StepKey step, boolean begun, Map<String, String> variab
         // Earlier releases send none.
         variables = variables == null ? Map.of() : Map.copyOf(variables);
     }
-
-    /** Without further variables. */
-    public JobAttempt(StepKey step, boolean begun) {
-        this(step, begun, Map.of());
-    }
 }

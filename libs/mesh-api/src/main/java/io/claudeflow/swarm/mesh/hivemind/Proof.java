@@ -35,11 +35,6 @@ public record Proof(boolean proven, String reason, String message, List<String> 
         tests = List.copyOf(tests);
     }
 
-    /** Without a review and without changed expectations. */
-    public Proof(boolean proven, String reason, String message, List<String> tests) {
-        this(proven, reason, message, tests, null, null);
-    }
-
     /** Whether a patch with this verdict is applied or delivered only after a person has said yes. */
     public static boolean distrusts(@Nullable String reason, @Nullable String review) {
         return OBJECTED.equals(review) || DROPS_CODE.equals(reason) || reason != null && WEAKENING.contains(reason);

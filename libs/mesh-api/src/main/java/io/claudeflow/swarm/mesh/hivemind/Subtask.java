@@ -31,27 +31,6 @@ public record Subtask(String name, String script, List<String> dependsOn, @Nulla
         items = List.copyOf(items);
     }
 
-    /** Its steps get the results of all that it depends on. */
-    public Subtask(String name, String script, List<String> dependsOn, @Nullable String agentType,
-            @Nullable String when, List<String> items, int parallelism, boolean optional, @Nullable String executor,
-            @Nullable String answer, @Nullable String itemsFrom) {
-        this(name, script, dependsOn, agentType, when, items, parallelism, optional, executor, answer, itemsFrom,
-                false);
-    }
-
-    /** With a fixed list of items. */
-    public Subtask(String name, String script, List<String> dependsOn, @Nullable String agentType,
-            @Nullable String when, List<String> items, int parallelism, boolean optional, @Nullable String executor,
-            @Nullable String answer) {
-        this(name, script, dependsOn, agentType, when, items, parallelism, optional, executor, answer, null);
-    }
-
-    /** With the task's executor. */
-    public Subtask(String name, String script, List<String> dependsOn, @Nullable String agentType,
-            @Nullable String when, List<String> items, int parallelism, boolean optional) {
-        this(name, script, dependsOn, agentType, when, items, parallelism, optional, null, null, null);
-    }
-
     /** A copy that runs once for each item of a list, and not at all when the list is empty. */
     public Subtask each(List<String> given) {
         return new Subtask(name, script, dependsOn, agentType, given.isEmpty() ? NO_ITEMS : when, given, parallelism,

@@ -35,31 +35,12 @@ public record SwarmState(String clusterUid, long epoch, long term, int leader, L
         unreachable = List.copyOf(Objects.requireNonNullElse(unreachable, List.of()));
     }
 
-    /** Without unreachable voters. */
-    public SwarmState(String clusterUid, long epoch, long term, int leader, List<Integer> voters,
-            @Nullable String queen, long presence, Map<String, Integer> connectedByType, int queued, int running,
-            Drain drain, List<DecisionNews> decisions, long credentials, long seq, List<AvoidedAgent> avoided,
-            List<Capacity> capacity) {
-        this(clusterUid, epoch, term, leader, voters, queen, presence, connectedByType, queued, running, drain,
-                decisions, credentials, seq, avoided, capacity, List.of());
-    }
-
-    /** Without limits. */
-    public SwarmState(String clusterUid, long epoch, long term, int leader, List<Integer> voters,
-            @Nullable String queen, long presence, Map<String, Integer> connectedByType, int queued, int running,
-            Drain drain, List<DecisionNews> decisions, long credentials, long seq, List<AvoidedAgent> avoided) {
-        this(clusterUid, epoch, term, leader, voters, queen, presence, connectedByType, queued, running, drain,
-                decisions, credentials, seq, avoided, List.of());
-    }
-
     /** Without avoided agents. */
     public SwarmState(String clusterUid, long epoch, long term, int leader, List<Integer> voters,
             @Nullable String queen,
             long presence, Map<String, Integer> connectedByType, int queued, int running, Drain drain,
             List<DecisionNews> decisions, long credentials, long seq) {
-        this(clusterUid, epoch, term, leader, voters, queen, presence, connectedByType, queued, running, drain,
-                decisions,
-                credentials, seq, List.of());
+        this(clusterUid, epoch, term, leader, voters, queen, presence, connectedByType, queued, running, drain, decisions, credentials, seq, List.of(), List.of(), List.of());
     }
 
     /** The progress of a drain. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TaskOutput(List<String> warnings, List<Total> data, @Nullable Reuse reuse, @Nullable Proof proof,
         List<String> codes) {
-    public static final TaskOutput NONE = new TaskOutput(List.of(), List.of());
+    public static final TaskOutput NONE = new TaskOutput(List.of(), List.of(), null, null, List.of());
 
     public TaskOutput {
         warnings = List.copyOf(warnings);
@@ -24,23 +24,8 @@ public record TaskOutput(List<String> warnings, List<Total> data, @Nullable Reus
         codes = List.copyOf(Objects.requireNonNullElse(codes, List.of()));
     }
 
-    /** For a task without codes. */
-    public TaskOutput(List<String> warnings, List<Total> data, @Nullable Reuse reuse, @Nullable Proof proof) {
-        this(warnings, data, reuse, proof, List.of());
-    }
-
     /** @param kind a {@link DataPiece.Kind} in lower case */
     public record Total(String kind, int pieces, long bytes) {}
-
-    /** For a task without a vote on patches. */
-    public TaskOutput(List<String> warnings, List<Total> data, @Nullable Reuse reuse) {
-        this(warnings, data, reuse, null);
-    }
-
-    /** For a task without reuse. */
-    public TaskOutput(List<String> warnings, List<Total> data) {
-        this(warnings, data, null);
-    }
 
     /** How many items have taken a stored result, and how many have run. */
     public record Reuse(int reused, int ran) {}

@@ -42,45 +42,6 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         transitions = List.copyOf(transitions);
     }
 
-    /** For a task without warnings and data. */
-    public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
-            TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
-            @Nullable String progressMessage, Instant submittedAt, @Nullable Instant startedAt,
-            @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
-            @Nullable String reason, @Nullable String message, CheckpointInfo saved, List<JobAttempt> jobs,
-            List<SubtaskState> subtasks, List<TaskTransition> transitions, @Nullable DecisionState decision,
-            @Nullable ChosenStrategy chosen, @Nullable String placedBy, @Nullable LlmState llm, long size) {
-        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
-                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved, jobs, subtasks, transitions, decision, chosen, placedBy, llm, size, TaskOutput.NONE);
-    }
-
-    /** For a task that has not ended. */
-    public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
-            TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
-            @Nullable String progressMessage, Instant submittedAt, @Nullable Instant startedAt,
-            @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
-            @Nullable String reason, @Nullable String message, CheckpointInfo saved, List<JobAttempt> jobs,
-            List<SubtaskState> subtasks, List<TaskTransition> transitions, @Nullable DecisionState decision,
-            @Nullable ChosenStrategy chosen, @Nullable String placedBy, @Nullable LlmState llm) {
-        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
-                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved, jobs, subtasks, transitions, decision, chosen, placedBy, llm, 0);
-    }
-
-    /** For a task that has not used a language model. */
-    public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
-            TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
-            @Nullable String progressMessage, Instant submittedAt, @Nullable Instant startedAt,
-            @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
-            @Nullable String reason, @Nullable String message, CheckpointInfo saved, List<JobAttempt> jobs,
-            List<SubtaskState> subtasks, List<TaskTransition> transitions, @Nullable DecisionState decision,
-            @Nullable ChosenStrategy chosen, @Nullable String placedBy) {
-        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
-                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved, jobs, subtasks, transitions, decision, chosen, placedBy, null);
-    }
-
     /** For a task that one agent runs, with the strategy that the submitter has chosen. */
     public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
             TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
@@ -88,58 +49,7 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
             @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
             @Nullable String reason, @Nullable String message, CheckpointInfo saved, List<JobAttempt> jobs,
             List<SubtaskState> subtasks, List<TaskTransition> transitions) {
-        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
-                progressMessage,
-                submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message, saved, jobs,
-                subtasks, transitions, null, null, null, null);
-    }
-
-    /**
-     * For a task that one agent runs, with the strategy that the submitter has chosen.
-     *
-     * @deprecated use the constructor that takes a {@link CheckpointInfo}
-     */
-    @Deprecated
-    public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
-            TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
-            @Nullable String progressMessage, Instant submittedAt, @Nullable Instant startedAt,
-            @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
-            @Nullable String reason, @Nullable String message, Saved saved, List<JobAttempt> jobs,
-            List<SubtaskState> subtasks, List<TaskTransition> transitions) {
-        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
-                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved.info(), jobs, subtasks, transitions);
-    }
-
-    /**
-     * For a task whose agents no model has chosen.
-     *
-     * @deprecated use the constructor that takes a {@link CheckpointInfo}
-     */
-    @Deprecated
-    public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
-            TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
-            @Nullable String progressMessage, Instant submittedAt, @Nullable Instant startedAt,
-            @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
-            @Nullable String reason, @Nullable String message, Saved saved, List<JobAttempt> jobs,
-            List<SubtaskState> subtasks, List<TaskTransition> transitions, @Nullable DecisionState decision,
-            @Nullable ChosenStrategy chosen) {
-        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
-                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved.info(), jobs, subtasks, transitions, decision, chosen, null);
-    }
-
-    /**
-     * A copy with a chosen strategy.
-     *
-     * @deprecated pass the strategy to the constructor
-     */
-    @Deprecated
-    public TaskState with(ChosenStrategy other) {
-        return new TaskState(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents,
-                progressPercent,
-                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved, jobs, subtasks, transitions, decision, other, placedBy, llm, size, output);
+        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent, progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message, saved, jobs, subtasks, transitions, null, null, null, null, 0, TaskOutput.NONE);
     }
 
     /** A copy with a decision. */

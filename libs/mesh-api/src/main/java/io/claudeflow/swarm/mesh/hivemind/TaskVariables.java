@@ -23,11 +23,6 @@ public record TaskVariables(Map<String, String> secrets, Map<String, String> pla
         inputs = inputs == null ? Map.of() : Map.copyOf(inputs);
     }
 
-    /** Without inputs. */
-    public TaskVariables(Map<String, String> secrets, Map<String, String> plain) {
-        this(secrets, plain, Map.of());
-    }
-
     /** It names no Secret, so that only the SwarmTask decides what can be read. */
     public record Request(String clusterUid, String name, String taskUid) {}
 

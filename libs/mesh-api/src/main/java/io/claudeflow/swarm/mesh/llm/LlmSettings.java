@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LlmSettings(List<String> tools, List<String> approve, @Nullable String answer, @Nullable Long tokens,
         @Nullable Integer turns, List<String> models, @Nullable BigDecimal cost) {
-    public static final LlmSettings NONE = new LlmSettings(List.of(), List.of(), null, null, null);
+    public static final LlmSettings NONE = new LlmSettings(List.of(), List.of(), null, null, null, List.of(), null);
     public static final int TURNS = 40;
     /** The default for a model that has a shell and inputs, because work on a repository takes many commands. */
     public static final int TURNS_WITH_SHELL_AND_INPUTS = 200;
@@ -34,12 +34,6 @@ public record LlmSettings(List<String> tools, List<String> approve, @Nullable St
         // Earlier releases send none.
         models = models == null ? List.of() : List.copyOf(models);
         cost = new TaskBudget(null, null, cost).cost();
-    }
-
-    /** Without models and without a limit on the cost. */
-    public LlmSettings(List<String> tools, List<String> approve, @Nullable String answer, @Nullable Long tokens,
-            @Nullable Integer turns) {
-        this(tools, approve, answer, tokens, turns, List.of(), null);
     }
 
     public TaskBudget budget() {

@@ -16,16 +16,6 @@ public record LlmState(TokenUsage usage, List<Approval> approvals, List<ModelUsa
         decided = decided == null ? List.of() : List.copyOf(decided);
     }
 
-    /** Without the approvals that were decided. */
-    public LlmState(TokenUsage usage, List<Approval> approvals, List<ModelUsage> models) {
-        this(usage, approvals, models, List.of());
-    }
-
-    /** Without the usage of each model. */
-    public LlmState(TokenUsage usage, List<Approval> approvals) {
-        this(usage, approvals, List.of());
-    }
-
     /**
      * A call of a tool that waits for a person.
      *

@@ -21,11 +21,6 @@ public record ModelUsage(String model, TokenUsage usage, @Nullable BigDecimal co
         basis = basis == null ? CostBasis.NONE : basis;
     }
 
-    /** With a cost that has no currency. */
-    public ModelUsage(String model, TokenUsage usage, @Nullable BigDecimal cost) {
-        this(model, usage, cost, CostBasis.NONE);
-    }
-
     /** A copy of the list with this usage added to that of its model. */
     public List<ModelUsage> addedTo(List<ModelUsage> models) {
         var byName = new LinkedHashMap<List<?>, ModelUsage>();

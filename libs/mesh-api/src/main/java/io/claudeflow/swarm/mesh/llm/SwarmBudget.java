@@ -11,10 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SwarmBudget(@Nullable Long tokens, @Nullable Duration every, @Nullable Integer requestsPerMinute) {
     public static final SwarmBudget NONE = new SwarmBudget(null, null, null);
-    /** @deprecated a message may be reworded; use {@code NeuralReply.ModelStatus.budgetSpent} */
-    @Deprecated
-    public static final String SPENT = "the swarm's budget of ";
-
     /** The start of the period with that time, in milliseconds since 1970. */
     public long period(Instant now) {
         return every == null || every.toMillis() == 0 ? 0 : now.toEpochMilli() / every.toMillis() * every.toMillis();

@@ -5,16 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The limits of a task, as in {@link LlmSettings}. */
 public record TaskBudget(@Nullable Long tokens, @Nullable Integer turns, @Nullable BigDecimal cost) {
-    public static final TaskBudget NONE = new TaskBudget(null, null);
+    public static final TaskBudget NONE = new TaskBudget(null, null, null);
 
     public TaskBudget {
         // 3 and 3.0 are the same limit.
         cost = cost == null ? null : new BigDecimal(cost.stripTrailingZeros().toPlainString());
-    }
-
-    /** Without a limit on the cost. */
-    public TaskBudget(@Nullable Long tokens, @Nullable Integer turns) {
-        this(tokens, turns, null);
     }
 
     /** These limits, and the other's where this one has none. */

@@ -33,12 +33,7 @@ public sealed interface MemoryCommand {
 
     /** Keeps the result of an item for later tasks. Its key is {@code NAME/DIGEST}. Answer: Kept. Fails when the memory is full. */
     record KeepForReuse(KeepResult result, List<String> warnings,
-            @Nullable List<String> doubts) implements MemoryCommand {
-        /** With the fields of release 0.5.0, for an item whose values were not looked up. */
-        public KeepForReuse(KeepResult result, List<String> warnings) {
-            this(result, warnings, null);
-        }
-    }
+            @Nullable List<String> doubts) implements MemoryCommand {}
 
     /** Lists the tasks that have artifacts. Answer: ArtifactOwners. */
     record ListArtifactOwners() implements MemoryCommand {}
@@ -71,11 +66,6 @@ public sealed interface MemoryCommand {
         public PruneArtifacts {
             // Earlier releases send none.
             finished = finished == null ? Set.of() : Set.copyOf(finished);
-        }
-
-        /** Keeps all saved folders. */
-        public PruneArtifacts(String taskUid) {
-            this(taskUid, Set.of());
         }
     }
 

@@ -44,45 +44,5 @@ public final class MemoryVariables {
     /** The maximum size of a value, in bytes. */
     public static final int MAX_VALUE_BYTES = 1 << 20;
 
-    /**
-     * The addresses of the Redis servers.
-     *
-     * @deprecated use {@code MemoryBackend.REDIS.variable()}
-     */
-    @Deprecated
-    public static final String REDIS = "MEMORY_REDIS";
-
-    /**
-     * The addresses of the etcd members.
-     *
-     * @deprecated use {@code MemoryBackend.ETCD.variable()}
-     */
-    @Deprecated
-    public static final String ETCD = "MEMORY_ETCD";
-
-    /**
-     * The addresses of the Hazelcast members.
-     *
-     * @deprecated use {@code MemoryBackend.HAZELCAST.variable()}
-     */
-    @Deprecated
-    public static final String HAZELCAST = "MEMORY_HAZELCAST";
-
-    /**
-     * The name of Redis' configuration file in {@link #DATA}.
-     *
-     * @deprecated the supervisor of a Redis copy writes no such file
-     */
-    @Deprecated
-    public static final String REDIS_CONFIG = "redis.conf";
-
-    /**
-     * The name of Sentinel's configuration file in {@link #DATA}.
-     *
-     * @deprecated the supervisor of a Redis copy writes no such file
-     */
-    @Deprecated
-    public static final String SENTINEL_CONFIG = "sentinel.conf";
-
     private MemoryVariables() {}
 }

@@ -25,12 +25,7 @@ public sealed interface NeuralCommand {
      *
      * @param sensitivity from 0.1 to 10; with 2, half the deviation is an anomaly. Null means 1
      */
-    record FindPatterns(@Nullable String model, Series series, @Nullable Double sensitivity) implements NeuralCommand {
-        /** Has the default sensitivity. */
-        public FindPatterns(@Nullable String model, Series series) {
-            this(model, series, null);
-        }
-    }
+    record FindPatterns(@Nullable String model, Series series, @Nullable Double sensitivity) implements NeuralCommand {}
 
     /**
      * Forecasts the next {@code horizon} values. Answer: Quantiles.
@@ -38,12 +33,7 @@ public sealed interface NeuralCommand {
      * @param season its length in steps; null to have it detected
      */
     record Forecast(@Nullable String model, Series series, int horizon, double[] quantiles,
-            @Nullable Integer season) implements NeuralCommand {
-        /** Has the season detected. */
-        public Forecast(@Nullable String model, Series series, int horizon, double[] quantiles) {
-            this(model, series, horizon, quantiles, null);
-        }
-    }
+            @Nullable Integer season) implements NeuralCommand {}
 
     /** Plans which agent does which tasks. Answer: Plan. */
     record Assign(@Nullable String model, List<Task> tasks, List<Agent> agents) implements NeuralCommand {}

@@ -47,13 +47,7 @@ public sealed interface NeuralReply {
      * @param season its length in steps; null if there is none
      */
     record Quantiles(String model, int version, Map<Double, float[]> quantiles, @Nullable String method,
-            @Nullable Map<String, Double> weights, @Nullable Integer season) implements NeuralReply {
-        /** @deprecated use the constructor with all components */
-        @Deprecated
-        public Quantiles(String model, int version, Map<Double, float[]> quantiles) {
-            this(model, version, quantiles, null, null, null);
-        }
-    }
+            @Nullable Map<String, Double> weights, @Nullable Integer season) implements NeuralReply {}
 
     /** @param assignments by agent, and in the order in which it should do them */
     record Plan(String model, int version, List<Assignment> assignments) implements NeuralReply {}

@@ -35,16 +35,6 @@ public record TasksClientConfig(List<SocketAddress> endpoints, Supplier<String> 
                 65_536);
     }
 
-    /**
-     * The addresses of the replicas.
-     *
-     * @deprecated use {@link #endpoints()}
-     */
-    @Deprecated
-    public List<SocketAddress> doors() {
-        return endpoints;
-    }
-
     @Override
     public String toString() {
         return "TasksClientConfig[endpoints=" + endpoints + ", session=" + session + ", token=****]";

@@ -10,9 +10,13 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,8 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@SuppressWarnings("deprecation") // pack writes the archives of the releases up to 0.2.0.
 class ArtifactFilesTest {
+    /** The extra field of a zip entry that marks an executable file. */
+    private static final String EXECUTABLE_FIELD = "6e75" + "0e00" + "bbfab850" + "ed81" + "0000000000000000";
+
     private Path from = Path.of("");
     private Path to = Path.of("");
     private Path outside = Path.of("");
@@ -37,9 +43,24 @@ class ArtifactFilesTest {
         Files.createDirectories(from.resolve("out/empty"));
     }
 
+    /** Writes an archive as the releases up to 0.2.0 have stored it. */
+    private void pack(Collection<Path> files, OutputStream target) throws IOException {
+        try (var zip = new ZipOutputStream(target)) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            for (var file : files) {
+                var entry = new ZipEntry(file.toString());
+                if (Files.isExecutable(from.resolve(file))) {
+                    entry.setExtra(HexFormat.of().parseHex(EXECUTABLE_FIELD));
+                }
+                zip.putNextEntry(entry);
+                Files.copy(from.resolve(file), zip);
+            }
+        }
+    }
+
     private List<Path> copy(String... paths) throws IOException {
         var archive = new ByteArrayOutputStream();
-        ArtifactFiles.pack(from, ArtifactFiles.find(from, List.of(paths)), archive);
+        pack(ArtifactFiles.find(from, List.of(paths)), archive);
         return ArtifactFiles.unpack(new ByteArrayInputStream(archive.toByteArray()), to);
     }
 
@@ -92,7 +113,7 @@ class ArtifactFilesTest {
     void anArchiveThatIsMissingOrChangedFailsByName() throws IOException {
         Files.writeString(from.resolve("a"), "text");
         var zip = new ByteArrayOutputStream();
-        ArtifactFiles.pack(from, List.of(Path.of("a")), zip);
+        pack(List.of(Path.of("a")), zip);
         var archive = new StoredArchive("sub.each.0", 1, 1, zip.size(), Sha256.hex("another"), "each (ann)");
 
         var changed = assertThrows(IOException.class,

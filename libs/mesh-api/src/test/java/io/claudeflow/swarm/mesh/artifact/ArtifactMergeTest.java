@@ -39,7 +39,7 @@ class ArtifactMergeTest {
                 zip.write(entry.replaceFirst("[^=]*=?", "").getBytes(StandardCharsets.UTF_8));
             }
         }
-        archives.add(new StoredArchive(step, 1, 1, bytes.size()));
+        archives.add(new StoredArchive(step, 1, 1, bytes.size(), null, null));
         parts.put(StoredArchive.path("uid", step, 1) + "/0", bytes.toByteArray());
     }
 

@@ -36,7 +36,7 @@ class PricesTest {
     }
 
     private static Prices prices(GatewayConfig.Provider provider) {
-        return new Prices(new GatewayConfig(Map.of("p", provider), List.of(), SwarmBudget.NONE));
+        return new Prices(new GatewayConfig(Map.of("p", provider), List.of(), SwarmBudget.NONE, Map.of()));
     }
 
     private static Optional<Prices.Known> find(String endpoint, String model, long input, Instant at) {
@@ -117,7 +117,7 @@ class PricesTest {
 
     @Test
     void ollamaOnThisMachineAndTheSwarmsOwnModelAreFree() {
-        var own = new GatewayConfig.Provider("http://demo-llm:8080/v1", null, Map.of(), null, true);
+        var own = new GatewayConfig.Provider("http://demo-llm:8080/v1", null, Map.of(), null, true, Map.of(), Map.of(), 0);
         assertTrue(prices(own).find(own, "local", 1, NOW).orElseThrow().isFree());
         assertTrue(find("http://127.0.0.1:11434/v1", "qwen3", 1, NOW).orElseThrow().isFree());
     }

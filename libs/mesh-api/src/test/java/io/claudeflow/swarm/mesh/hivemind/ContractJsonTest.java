@@ -27,7 +27,7 @@ class ContractJsonTest {
             .resume(new Resume(true, Duration.ofSeconds(5), List.of("/checkpoint")))
             .place(StepPlace.JOB)
             .workflow(new Workflow(
-                    List.of(new Subtask("a", "echo", List.of("b"), "coder", "true", List.of("x"), 2, true)), false))
+                    List.of(new Subtask("a", "echo", List.of("b"), "coder", "true", List.of("x"), 2, true, null, null, null, false)), false))
             .build();
     private static final StepKey STEP = new StepKey("t", "", 2);
 
@@ -39,17 +39,17 @@ class ContractJsonTest {
                 "{}"),
                 new HivemindCommand.DeclareAgents(List.of(agent), Long.MAX_VALUE),
                 new HivemindCommand.RemoveAgents(List.of("p"), "deleted"),
-                new HivemindCommand.SubmitTask("t", TaskOrigin.KUBERNETES, "ns", "n", "somebody", 1, SPEC, "00-…"),
-                new HivemindCommand.UpdateTask("t", 3, true, 70),
+                new HivemindCommand.SubmitTask("t", TaskOrigin.KUBERNETES, "ns", "n", "somebody", 1, SPEC, "00-…", ""),
+                new HivemindCommand.UpdateTask("t", 3, true, 70, null, null),
                 new HivemindCommand.JobReport(STEP, "p", JobPhase.FAILED, 137, "OOMKilled", "killed"),
                 new HivemindCommand.CancelTask("t", "deleted"),
-                new HivemindCommand.RerunTask("t", 2, true, Map.of("known", "g")),
+                new HivemindCommand.RerunTask("t", 2, true, Map.of("known", "g"), null, Map.of()),
                 new HivemindCommand.CorrectTask(
                         new HivemindCommand.RerunTask("t", 2, false, Map.of(), null, Map.of("task", "true"))),
-                new HivemindCommand.RerunItems(new HivemindCommand.RerunTask("t", 2, false, Map.of()),
+                new HivemindCommand.RerunItems(new HivemindCommand.RerunTask("t", 2, false, Map.of(), null, Map.of()),
                         List.of("a.pdf")),
                 HivemindCommand.WithNewFields.ifNeeded(new HivemindCommand.RerunTask("t", 2, false, Map.of(),
-                        new TaskBudget(null, null, BigDecimal.TEN))),
+                        new TaskBudget(null, null, BigDecimal.TEN), Map.of())),
                 new HivemindCommand.SweepTasks(Set.of("t"), Long.MAX_VALUE),
                 new HivemindCommand.TailTasks(3, 100, Duration.ofSeconds(10)),
                 new HivemindCommand.ReadPlacement("t"), new HivemindCommand.CheckHolder("t", "a"),
@@ -60,7 +60,7 @@ class ContractJsonTest {
                 new HivemindCommand.AckTasks(List.of(new HivemindCommand.AckTasks.Ack("t", 9))),
                 new HivemindCommand.DrainSwarm(Duration.ofSeconds(30), "deleted"),
                 new HivemindCommand.SetMembership(3, 7),
-                new HivemindCommand.SetTopology(Topology.RING, List.of("planner", "executor"), 7),
+                new HivemindCommand.SetTopology(Topology.RING, List.of("planner", "executor"), DecisionSettings.NONE, 7, SwarmModels.NONE),
                 new HivemindCommand.ProposeDecision("d", "me", "?",
                         List.of(new HivemindCommand.ProposeDecision.Option("a", "")), DecisionSettings.NONE),
                 new HivemindCommand.ReadDecision("d", Duration.ofSeconds(3)),
@@ -68,11 +68,11 @@ class ContractJsonTest {
                 new HivemindCommand.CordonAgents(Set.of("u"), Duration.ofSeconds(30)),
                 new HivemindCommand.ReadDurations(), new HivemindCommand.ReadEvidence("t"),
                 new HivemindCommand.AdmitModelCall(1, STEP, "a-0", "p", new SwarmBudget(9L, Duration.ofDays(1), 50),
-                        Instant.EPOCH, Duration.ZERO),
-                new HivemindCommand.RecordUsage(1, "t", new TokenUsage(1, 2, 3, 4), 5),
-                new HivemindCommand.AdmitToolCall(1, STEP, "a-0", "docs", "delete", "{}", false, true),
+                        Instant.EPOCH, Duration.ZERO, 0, 0, null),
+                new HivemindCommand.RecordUsage(1, "t", new TokenUsage(1, 2, 3, 4), 5, null, null, false, null),
+                new HivemindCommand.AdmitToolCall(1, STEP, "a-0", "docs", "delete", "{}", false, true, null),
                 new HivemindCommand.SetCosts("m", Map.of("k", Map.of("a-0", 1.5f)), Duration.ofSeconds(90)),
-                new HivemindCommand.ReadCredentials(), new HivemindCommand.ReportCalls(SwarmBudget.NONE, List.of()),
+                new HivemindCommand.ReadCredentials(), new HivemindCommand.ReportCalls(SwarmBudget.NONE, List.of(), 0, List.of()),
                 new HivemindCommand.ReadRegister("r"),
                 new HivemindCommand.WriteRegister("r", Long.MAX_VALUE, "v"));
         assertEquals(HivemindCommand.class.getPermittedSubclasses().length, commands.size(), "one of each");
@@ -88,7 +88,7 @@ class ContractJsonTest {
         var transition = new TaskTransition(4, Instant.ofEpochMilli(1_000), "Assigned", "a-0", 1, "to a-0");
         var task = new TaskState("t", TaskOrigin.KUBERNETES, "ns", "n", 1, 4, TaskPhase.RUNNING, 1, List.of("a-0"), 10,
                 "half", Instant.EPOCH, Instant.EPOCH, null, null, null, false, null, null,
-                new CheckpointInfo(1, 3L, Instant.EPOCH, Duration.ofSeconds(4)), List.of(new JobAttempt(STEP, true)),
+                new CheckpointInfo(1, 3L, Instant.EPOCH, Duration.ofSeconds(4)), List.of(new JobAttempt(STEP, true, Map.of())),
                 List.of(new SubtaskState("a", SubtaskState.Phase.BLOCKED, 0, 1, List.of(), null)), List.of(transition));
         var state = new SwarmState("uid", 1, 2, 0, List.of(0, 1, 2), "a-0", 5, Map.of("coder", 2), 1, 1,
                 SwarmState.Drain.NONE, List.of(new DecisionNews("d", 1, "Opened", "a?", Instant.EPOCH)), 4, 9);
@@ -105,13 +105,13 @@ class ContractJsonTest {
                 new HivemindReply.Counted(1, "h"), new HivemindReply.BusyAgents(Set.of("u")),
                 new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
                 new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2),
-                new HivemindReply.CallQueued(), new HivemindReply.Evidence("fails", "ok", "it passed"),
+                new HivemindReply.CallQueued(), new HivemindReply.Evidence("fails", "ok", "it passed", "", ""),
                 new HivemindReply.FoundTasks(Set.of("t")),
                 new HivemindReply.Runs(List.of("each"), "{}", List.of("results/0f"), 3, true),
                 new HivemindReply.Artifacts(
                         List.of(new HivemindReply.Artifacts.Archive("a",
                                 new DataPiece(DataPiece.Kind.ARTIFACTS, "sub/a", 1, "0f", 9))),
-                        List.of(new StepKey("t", "", 1)), List.of()),
+                        List.of(new StepKey("t", "", 1)), List.of(), List.of()),
                 new HivemindReply.Presence(state, Set.of("u")));
         assertEquals(HivemindReply.class.getPermittedSubclasses().length, replies.size(), "one of each");
         for (var reply : replies) {

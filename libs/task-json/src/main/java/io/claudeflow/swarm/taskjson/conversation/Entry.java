@@ -8,12 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** One entry of a conversation. This is a stored format. The field {@code call} is the index of a call in the last reply. */
 public sealed interface Entry {
     /** The first entry. A conversation keeps its provider, its API and its prompts when another agent continues it. */
-    record Prompt(ModelApi api, String system, String text, AgentModel.@Nullable Choice model) implements Entry {
-        /** As release 0.1.0 has stored it. */
-        public Prompt(ModelApi api, String system, String text) {
-            this(api, system, text, null);
-        }
-    }
+    record Prompt(ModelApi api, String system, String text, AgentModel.@Nullable Choice model) implements Entry {}
 
     /**
      * An answer of the model.

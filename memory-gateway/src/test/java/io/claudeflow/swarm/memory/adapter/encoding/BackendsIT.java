@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.memory.EtcdProcess;
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.HazelcastProcess;
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
@@ -28,7 +29,6 @@ import io.claudeflow.swarm.memory.knowledge.Votes;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.mesh.backup.PartTransfer;
 import io.claudeflow.swarm.mesh.hivemind.DecisionState;
@@ -81,7 +81,7 @@ class BackendsIT {
             case ETCD -> EtcdProcess.start(own);
             case HAZELCAST -> HazelcastProcess.start(own, 64 << 20);
         }) {
-            var config = new StoreConfig(backend, server.address(), ServerProcess.PASSWORD, Duration.ofSeconds(20));
+            var config = Fixtures.storeConfig(backend, server.address(), ServerProcess.PASSWORD, Duration.ofSeconds(20));
             try (var store = new OpenStore<EntryStore>((vertx, context) -> switch (backend) {
                 case REDIS -> new RedisStore(vertx, context, config, new FakeLeadershipLedger(), CLOCK);
                 case ETCD -> new EtcdStore(vertx, config, CLOCK);
@@ -132,7 +132,7 @@ class BackendsIT {
                 Stream.concat(pages.stream().limit(2), pages.stream())
                         .forEach(page -> store.ask(
                                 backend -> new EntryPages(backend, new SavedFiles(null), CLOCK)
-                                        .write(new PartTransfer.Import(0, page.bytes(), false))));
+                                        .write(new PartTransfer.Import(0, page.bytes(), false, null, false))));
                 for (var source : MemoryBackend.values()) {
                     assertEntries(store.insistOnEach(ENTRIES, (backend, n) -> encoded(backend).read(id(source, n))),
                             source + " to " + target);

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.memory.adapter.encoding;
 
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.adapter.redis.RedisStore;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.EntryStoreContract;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -25,7 +25,7 @@ class EncodedStoreIT extends EntryStoreContract {
     protected EntryStore store(Vertx vertx, Context context, String address, Duration deadline) {
         var clock = InstantSource.system();
         var redis = new RedisStore(vertx, context,
-                new StoreConfig(MemoryBackend.REDIS, address, ServerProcess.PASSWORD, deadline),
+                Fixtures.storeConfig(MemoryBackend.REDIS, address, ServerProcess.PASSWORD, deadline),
                 new FakeLeadershipLedger(), clock);
         return new EncodedStore(redis, new Keyring(clock), true, (_, _) -> {});
     }

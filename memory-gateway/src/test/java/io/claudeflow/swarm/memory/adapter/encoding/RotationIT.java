@@ -3,6 +3,7 @@ package io.claudeflow.swarm.memory.adapter.encoding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.adapter.redis.RedisStore;
@@ -13,7 +14,6 @@ import io.claudeflow.swarm.memory.entry.Stored;
 import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.vertx.core.Context;
@@ -61,7 +61,7 @@ class RotationIT {
         private final Rotation rotation;
 
         Gateway() {
-            var config = new StoreConfig(MemoryBackend.REDIS, redis.address(), ServerProcess.PASSWORD,
+            var config = Fixtures.storeConfig(MemoryBackend.REDIS, redis.address(), ServerProcess.PASSWORD,
                     Duration.ofSeconds(3));
             var backend = new RedisStore(vertx, context, config, new FakeLeadershipLedger(), InstantSource.system());
             store = new EncodedStore(backend, keys, false, (_, _) -> {});

@@ -3,10 +3,10 @@ package io.claudeflow.swarm.memory.adapter.etcd;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.memory.EtcdProcess;
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.port.Load;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -57,7 +57,7 @@ class EtcdFailoverIT {
     }
 
     private static EtcdStore store(Vertx vertx) {
-        return new EtcdStore(vertx, new StoreConfig(MemoryBackend.ETCD, String.join(",", EtcdProcess.members()),
+        return new EtcdStore(vertx, Fixtures.storeConfig(MemoryBackend.ETCD, String.join(",", EtcdProcess.members()),
                 ServerProcess.PASSWORD, Duration.ofSeconds(5)), InstantSource.system());
     }
 

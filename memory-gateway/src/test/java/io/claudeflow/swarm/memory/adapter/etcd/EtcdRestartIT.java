@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.memory.adapter.etcd;
 
 import io.claudeflow.swarm.memory.EtcdProcess;
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.RestartContract;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -39,7 +39,7 @@ class EtcdRestartIT extends RestartContract {
 
     @Override
     protected EntryStore store(Vertx vertx, Context context, String addresses, Duration deadline) {
-        return new EtcdStore(vertx, new StoreConfig(MemoryBackend.ETCD, addresses, ServerProcess.PASSWORD, deadline),
+        return new EtcdStore(vertx, Fixtures.storeConfig(MemoryBackend.ETCD, addresses, ServerProcess.PASSWORD, deadline),
                 InstantSource.system());
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.EtcdProcess;
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
@@ -16,7 +17,6 @@ import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.EntryStore.Step;
 import io.claudeflow.swarm.memory.port.EntryStoreContract;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -48,7 +48,7 @@ class EtcdStoreIT extends EntryStoreContract {
 
     @Override
     protected EntryStore store(Vertx vertx, Context context, String address, Duration deadline) {
-        return new EtcdStore(vertx, new StoreConfig(MemoryBackend.ETCD, address, ServerProcess.PASSWORD, deadline),
+        return new EtcdStore(vertx, Fixtures.storeConfig(MemoryBackend.ETCD, address, ServerProcess.PASSWORD, deadline),
                 InstantSource.system());
     }
 
@@ -98,7 +98,7 @@ class EtcdStoreIT extends EntryStoreContract {
 
     private OpenStore<EtcdStore> store(InstantSource clock) {
         return new OpenStore<>((vertx, _) -> new EtcdStore(vertx,
-                new StoreConfig(MemoryBackend.ETCD, server().address(), ServerProcess.PASSWORD, Duration.ofSeconds(5)),
+                Fixtures.storeConfig(MemoryBackend.ETCD, server().address(), ServerProcess.PASSWORD, Duration.ofSeconds(5)),
                 clock));
     }
 

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.EtcdProcess;
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,7 +97,7 @@ class EtcdUsageIT {
     }
 
     private static OpenStore<EtcdStore> open(ServerProcess server) {
-        return new OpenStore<>((vertx, _) -> new EtcdStore(vertx, new StoreConfig(MemoryBackend.ETCD,
+        return new OpenStore<>((vertx, _) -> new EtcdStore(vertx, Fixtures.storeConfig(MemoryBackend.ETCD,
                 server.address(), ServerProcess.PASSWORD, Duration.ofSeconds(30)), InstantSource.system()));
     }
 

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.memory.adapter.hazelcast;
 
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.HazelcastProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.RestartContract;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -36,7 +36,7 @@ class HazelcastRestartIT extends RestartContract {
     @Override
     protected EntryStore store(Vertx vertx, Context context, String addresses, Duration deadline) {
         return new HazelcastStore(vertx, context,
-                new StoreConfig(MemoryBackend.HAZELCAST, addresses, ServerProcess.PASSWORD, deadline),
+                Fixtures.storeConfig(MemoryBackend.HAZELCAST, addresses, ServerProcess.PASSWORD, deadline),
                 InstantSource.system());
     }
 }

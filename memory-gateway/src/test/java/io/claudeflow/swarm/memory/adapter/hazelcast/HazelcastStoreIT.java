@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.HazelcastProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.EntryStoreContract;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -29,7 +29,7 @@ class HazelcastStoreIT extends EntryStoreContract {
     @Override
     protected EntryStore store(Vertx vertx, Context context, String address, Duration deadline) {
         return new HazelcastStore(vertx, context,
-                new StoreConfig(MemoryBackend.HAZELCAST, address, ServerProcess.PASSWORD, deadline),
+                Fixtures.storeConfig(MemoryBackend.HAZELCAST, address, ServerProcess.PASSWORD, deadline),
                 InstantSource.system());
     }
 

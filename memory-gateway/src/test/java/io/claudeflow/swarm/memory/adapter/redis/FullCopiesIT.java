@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
@@ -13,7 +14,6 @@ import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -102,7 +102,7 @@ class FullCopiesIT {
 
     private OpenStore<RedisStore> gateway() {
         return new OpenStore<>((own, context) -> new RedisStore(own, context,
-                new StoreConfig(MemoryBackend.REDIS, String.join(",", RedisMember.addresses(NETWORK, 2)), 1,
+                Fixtures.storeConfig(MemoryBackend.REDIS, String.join(",", RedisMember.addresses(NETWORK, 2)), 1,
                         ServerProcess.PASSWORD, Duration.ofSeconds(5)),
                 ledger, InstantSource.system()));
     }

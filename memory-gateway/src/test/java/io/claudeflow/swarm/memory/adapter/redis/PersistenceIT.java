@@ -3,6 +3,7 @@ package io.claudeflow.swarm.memory.adapter.redis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.Entry;
@@ -11,7 +12,6 @@ import io.claudeflow.swarm.memory.entry.Labels;
 import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -48,7 +48,7 @@ class PersistenceIT {
     void entriesOutliveARestart(@TempDir Path folder) throws IOException {
         var context = vertx.getOrCreateContext();
         try (var redis = RedisProcess.start(folder, "--appendonly", "yes", "--appendfsync", "always")) {
-            var store = new RedisStore(vertx, context, new StoreConfig(MemoryBackend.REDIS, redis.address(),
+            var store = new RedisStore(vertx, context, Fixtures.storeConfig(MemoryBackend.REDIS, redis.address(),
                     ServerProcess.PASSWORD, Duration.ofSeconds(5)), new FakeLeadershipLedger(), InstantSource.system());
             on(context, store::start);
             Awaitility.await().until(store::connected);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Listed;
@@ -13,7 +14,6 @@ import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
 import io.claudeflow.swarm.memory.port.Load;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
@@ -68,7 +68,7 @@ class RedisFailoverIT {
         for (int ordinal = 0; ordinal < copies; ordinal++) {
             members.add(member("first", ordinal, copies));
         }
-        store = new RedisStore(vertx, context, new StoreConfig(MemoryBackend.REDIS,
+        store = new RedisStore(vertx, context, Fixtures.storeConfig(MemoryBackend.REDIS,
                 String.join(",", RedisMember.addresses(network, copies)), copies / 2, ServerProcess.PASSWORD,
                 Duration.ofSeconds(5)), ledger, InstantSource.system());
         load = new Load(vertx, context, store);
@@ -128,7 +128,7 @@ class RedisFailoverIT {
         start(3);
         var lagging = new FakeLeadershipLedger();
         lagging.write(lagging.read().result(), ledger.leadership()).await();
-        var config = new StoreConfig(MemoryBackend.REDIS, String.join(",", RedisMember.addresses(network, 3)), 1,
+        var config = Fixtures.storeConfig(MemoryBackend.REDIS, String.join(",", RedisMember.addresses(network, 3)), 1,
                 ServerProcess.PASSWORD, Duration.ofSeconds(5));
         try (var reader = new OpenStore<>(
                 (its, on) -> new RedisStore(its, on, config, lagging, InstantSource.system()));
@@ -182,7 +182,7 @@ class RedisFailoverIT {
         }
         // The gateway of that release knew the primary's address.
         var before = new RedisStore(vertx, context,
-                new StoreConfig(MemoryBackend.REDIS, hosts.getFirst() + ":6379", copies / 2,
+                Fixtures.storeConfig(MemoryBackend.REDIS, hosts.getFirst() + ":6379", copies / 2,
                         ServerProcess.PASSWORD, Duration.ofSeconds(5)),
                 ledger, InstantSource.system());
         context.runOnContext(_ -> before.start().onFailure(_ -> {}));
@@ -198,7 +198,7 @@ class RedisFailoverIT {
             members.add(made);
             Awaitility.await("copy " + ordinal).until(made::ready);
         }
-        store = new RedisStore(vertx, context, new StoreConfig(MemoryBackend.REDIS,
+        store = new RedisStore(vertx, context, Fixtures.storeConfig(MemoryBackend.REDIS,
                 String.join(",", RedisMember.addresses(network, copies)), copies / 2, ServerProcess.PASSWORD,
                 Duration.ofSeconds(5)), ledger, InstantSource.system());
         context.runOnContext(_ -> store.start().onFailure(_ -> {}));

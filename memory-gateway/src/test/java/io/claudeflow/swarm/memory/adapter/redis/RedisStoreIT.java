@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.memory.adapter.redis;
 
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.EntryStoreContract;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -22,7 +22,7 @@ class RedisStoreIT extends EntryStoreContract {
     @Override
     protected EntryStore store(Vertx vertx, Context context, String address, Duration deadline) {
         return new RedisStore(vertx, context,
-                new StoreConfig(MemoryBackend.REDIS, address, ServerProcess.PASSWORD, deadline),
+                Fixtures.storeConfig(MemoryBackend.REDIS, address, ServerProcess.PASSWORD, deadline),
                 new FakeLeadershipLedger(), InstantSource.system());
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.RedisProcess;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.Entry;
@@ -14,7 +15,6 @@ import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.mesh.memory.RedisUsers;
 import io.vertx.core.Future;
@@ -103,7 +103,7 @@ class RefusedWritesIT {
 
     private static OpenStore<RedisStore> open(ServerProcess redis) {
         return new OpenStore<>((vertx, context) -> new RedisStore(vertx, context,
-                new StoreConfig(MemoryBackend.REDIS, redis.address(), ServerProcess.PASSWORD, Duration.ofSeconds(5)),
+                Fixtures.storeConfig(MemoryBackend.REDIS, redis.address(), ServerProcess.PASSWORD, Duration.ofSeconds(5)),
                 new FakeLeadershipLedger(), InstantSource.system()));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.memory.Fixtures;
 import io.claudeflow.swarm.memory.ServerProcess;
 import io.claudeflow.swarm.memory.entry.Changed;
 import io.claudeflow.swarm.memory.entry.EntryId;
@@ -13,7 +14,6 @@ import io.claudeflow.swarm.memory.port.Changes;
 import io.claudeflow.swarm.memory.port.EntryStore;
 import io.claudeflow.swarm.memory.port.FakeLeadershipLedger;
 import io.claudeflow.swarm.memory.port.OpenStore;
-import io.claudeflow.swarm.memory.port.StoreConfig;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -132,7 +132,7 @@ class UnkeptChangesIT {
     }
 
     private OpenStore<RedisStore> gateway(boolean watching, String addresses) {
-        var config = new StoreConfig(MemoryBackend.REDIS, addresses, 1, ServerProcess.PASSWORD,
+        var config = Fixtures.storeConfig(MemoryBackend.REDIS, addresses, 1, ServerProcess.PASSWORD,
                 Duration.ofSeconds(5));
         var gateway = new OpenStore<>((own, context) -> {
             var store = new RedisStore(own, context, config, ledger, InstantSource.system());

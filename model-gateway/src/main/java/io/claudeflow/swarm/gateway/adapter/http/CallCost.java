@@ -39,6 +39,6 @@ record CallCost(Prices prices, GatewayConfig.Provider provider, ModelRequest req
         return prices.find(provider, request.model(), used.input(), now)
                 .map(known -> new ModelUsage(label, used, known.price().of(used, meter.cacheWrites()),
                         known.basis().withEstimatedTokens(meter.isEstimate() && !known.isFree())))
-                .orElse(new ModelUsage(label, used, null));
+                .orElse(new ModelUsage(label, used, null, CostBasis.NONE));
     }
 }

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.Prices;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.llm.CostBasis;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.vertx.core.Future;
@@ -370,7 +371,7 @@ final class ModelCall {
         }
         var used = charged && request.generates()
                 ? pricing.charge(meter, parts.admissions().now())
-                : new ModelUsage(modelLabel, TokenUsage.NONE, null);
+                : new ModelUsage(modelLabel, TokenUsage.NONE, null, CostBasis.NONE);
         usage = usage.plus(used.usage());
         cost = cost.add(Objects.requireNonNullElse(used.cost(), BigDecimal.ZERO));
         return parts.admissions()

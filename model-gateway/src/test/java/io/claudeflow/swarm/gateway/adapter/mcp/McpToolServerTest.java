@@ -137,7 +137,7 @@ class McpToolServerTest {
     @Test
     void aRepeatableCallIsSentAgainIfTheSessionEndsJustBeforeIt() {
         result = "{'content': [{'type': 'text', 'text': 'found'}]}";
-        assertEquals(new GatewayProtocol.ToolResult("found", false), server.call("read", Map.of()));
+        assertEquals(new GatewayProtocol.ToolResult("found", false, false), server.call("read", Map.of()));
         assertEquals(1, calls.size());
     }
 }

@@ -84,7 +84,7 @@ public final class LoadMonitor {
             return;
         }
         var now = clock.instant();
-        commands.handle(new NeuralCommand.FindPatterns(null, new NeuralCommand.Series.Values(series)), null,
+        commands.handle(new NeuralCommand.FindPatterns(null, new NeuralCommand.Series.Values(series), null), null,
                 new Deadline(Deadline.USUAL))
                 .onSuccess(reply -> ((NeuralReply.Patterns) reply).anomalies()
                         .stream()

@@ -88,7 +88,7 @@ public final class Deliveries implements AutoCloseable {
     /** The field may have been removed since the delivery began. */
     static PullRequestSpec wanted(SwarmTask task) {
         return Objects.requireNonNullElseGet(task.getSpec().pullRequest(),
-                () -> new PullRequestSpec(null, null, List.of(), null, null, null, null, null, null));
+                () -> new PullRequestSpec(null, null, List.of(), null, null, null, null, null, null, null, null));
     }
 
     /** When the work of a task that is being delivered was done. */

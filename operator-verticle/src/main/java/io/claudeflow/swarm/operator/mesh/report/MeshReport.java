@@ -110,7 +110,7 @@ final class MeshReport {
                                 mesh.drain()))
                 .backups(backups == null
                         ? null
-                        : new BackupStatus(backups.items(), null, backups.request(), backups.requestedBackup()))
+                        : new BackupStatus(backups.items(), null, backups.request(), backups.requestedBackup(), null, null, null))
                 .conditions(status.conditions()
                         .stream()
                         .map(condition -> condition.edit().withMessage("").build())

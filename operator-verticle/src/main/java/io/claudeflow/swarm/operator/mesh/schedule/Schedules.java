@@ -98,7 +98,7 @@ public final class Schedules {
                 message = "next look for issues at " + SHOWN.format(next.atZone(times.zone()));
                 last = due == null
                         ? last
-                        : new ScheduleStatus(null, due.toString(), null).withResumedAt(last.resumedAt());
+                        : ScheduleStatus.NONE.withLastRun(due.toString(), null).withResumedAt(last.resumedAt());
             } else if (due != null && oneAtATime && !active.isEmpty()) {
                 message = "the next run waits for " + active.getFirst().getMetadata().getName();
             } else if (due != null) {
@@ -124,7 +124,7 @@ public final class Schedules {
     private static ScheduleStatus last(SwarmTask template) {
         var status = template.getStatus() == null ? null : template.getStatus().schedule();
         return status == null
-                ? new ScheduleStatus(null, null, null)
+                ? ScheduleStatus.NONE
                 : status.withNextRunAt(null);
     }
 
@@ -146,7 +146,7 @@ public final class Schedules {
 
     private ScheduleStatus start(SwarmTask template, String cluster, Instant due, KubernetesClient client) {
         ScheduledRun.of(template, cluster, due).create(client, events);
-        return new ScheduleStatus(null, due.toString(), ScheduledRun.name(template, due));
+        return ScheduleStatus.NONE.withLastRun(due.toString(), ScheduledRun.name(template, due));
     }
 
     /** The newest round of a template with repositories stays whole. So does a patch that has not been delivered, and an issue's task whose pull request is open. */

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.mesh.task;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
+import io.claudeflow.swarm.api.v1alpha1.task.TaskStatusBuilder;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
@@ -50,7 +51,7 @@ final class FinalStatus {
                 .build();
     }
 
-    private static SwarmTaskStatus.Builder with(SwarmTask task, SwarmTaskStatus status, List<ConditionState> facts,
+    private static TaskStatusBuilder with(SwarmTask task, SwarmTaskStatus status, List<ConditionState> facts,
             Instant now) {
         var byType = new LinkedHashMap<String, Condition>();
         Stream.concat(status.conditions().stream(),

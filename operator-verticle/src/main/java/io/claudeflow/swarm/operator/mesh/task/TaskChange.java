@@ -50,7 +50,7 @@ final class TaskChange {
             }
             if (restored) {
                 hivemind.ask(CommandTrigger.TASK_CHANGED,
-                        new UpdateTask(uid, update.generation(), update.suspend(), update.priority()),
+                        new UpdateTask(uid, update.generation(), update.suspend(), update.priority(), null, null),
                         TraceContext.ofUid(uid));
             }
             return TaskStatus.changeRefused(e.getMessage());

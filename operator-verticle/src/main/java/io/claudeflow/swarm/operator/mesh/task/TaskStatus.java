@@ -10,6 +10,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.DecisionStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.StrategyStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.SubtaskStatus;
+import io.claudeflow.swarm.api.v1alpha1.task.TaskStatusBuilder;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import io.claudeflow.swarm.mesh.hivemind.ChosenStrategy;
@@ -201,7 +202,7 @@ final class TaskStatus {
                 .build();
     }
 
-    private SwarmTaskStatus.Builder base(Phase phase) {
+    private TaskStatusBuilder base(Phase phase) {
         return SwarmTaskStatus.builder()
                 .phase(phase)
                 .observedGeneration(task.getMetadata().getGeneration())

@@ -107,7 +107,7 @@ public final class LanguageModels {
         return llm.fallbacks()
                 .stream()
                 .map(other -> new LlmSpec(other.endpoint(), or(other.model(), llm.model()), other.secretRef(),
-                        llm.api(), null, null, other.headers(), other.ca(), null, List.of(), llm.prices()));
+                        llm.api(), null, null, other.headers(), other.ca(), null, List.of(), llm.prices(), null));
     }
 
     /** All settings and their fallbacks. */

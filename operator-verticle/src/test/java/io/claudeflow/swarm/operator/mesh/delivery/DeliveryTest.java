@@ -146,7 +146,7 @@ class DeliveryTest extends DeliveryFixture {
 
         memory.archives.clear();
         memory.baseCommit = null;
-        memory.archives.put(new StoredArchive("changes.task", 1, 0, 0), new byte[0]);
+        memory.archives.put(new StoredArchive("changes.task", 1, 0, 0, null, null), new byte[0]);
         assertEquals(new Outcome.NoChanges(), deliver(task("fix", "", "data: [{kind: log}]")));
         assertNothingDelivered();
     }
@@ -314,7 +314,7 @@ class DeliveryTest extends DeliveryFixture {
     void onlyTheWinnersPatchIsDeliveredWithItsEvidence() {
         memory.archives.clear();
         IntStream.of(0, 1, 10).forEach(number -> store("candidate." + number, plain("b/of-" + number, "x")));
-        ledger.answers(new HivemindReply.Evidence("1 failed", "8 passed", "it is the smallest"));
+        ledger.answers(new HivemindReply.Evidence("1 failed", "8 passed", "it is the smallest", "", ""));
 
         var pullRequest = delivered(
                 task("fix", "consensus: {check: {task: pytest}}", "decision: {winner: candidate/1}"));

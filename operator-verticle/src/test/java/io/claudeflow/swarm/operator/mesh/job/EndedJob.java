@@ -26,6 +26,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A task whose script has just succeeded in an image without the agent, beside a sidecar that still runs. */
@@ -68,7 +69,7 @@ final class EndedJob implements AutoCloseable {
 
     /** @param logs the client that is asked for the log */
     Optional<String> reconcile(KubernetesClient logs, Duration afterTheEnd) {
-        var state = TaskStateBuilder.task(task.ledgerUid(), TaskPhase.RUNNING).jobs(new JobAttempt(step, true)).build();
+        var state = TaskStateBuilder.task(task.ledgerUid(), TaskPhase.RUNNING).jobs(new JobAttempt(step, true, Map.of())).build();
         return jobs.reconcile(task, state, spec, cluster, END.plus(afterTheEnd), logs);
     }
 

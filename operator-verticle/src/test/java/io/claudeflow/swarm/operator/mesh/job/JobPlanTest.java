@@ -112,11 +112,11 @@ class JobPlanTest {
     }
 
     private static JobAttempt wanted(int attempt) {
-        return new JobAttempt(key(attempt), false);
+        return new JobAttempt(key(attempt), false, Map.of());
     }
 
     private static JobAttempt begun(int attempt) {
-        return new JobAttempt(key(attempt), true);
+        return new JobAttempt(key(attempt), true, Map.of());
     }
 
     @Test

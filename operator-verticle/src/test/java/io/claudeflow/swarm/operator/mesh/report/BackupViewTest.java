@@ -25,7 +25,7 @@ class BackupViewTest {
     void aBackupIsOverdueTwoIntervalsAfterTheLastCompleteOneOrAfterTheCreation(int savedMinute, int minute,
             String reason) {
         var incomplete = new BackupReport.Backup("newer", CREATED.plusSeconds(60L * minute), 1, true);
-        var saved = new BackupReport.Backup("last", CREATED.plusSeconds(60L * savedMinute), 1);
+        var saved = new BackupReport.Backup("last", CREATED.plusSeconds(60L * savedMinute), 1, false);
 
         var view = BackupView.of(CLUSTER, false,
                 new BackupReport(List.of(incomplete, saved), null, null, null, null, null, null),

@@ -287,7 +287,7 @@ class RepositoryRunsTest {
                 "phase: Failed, message: second, pullRequest: {state: Refused}");
 
         assertEquals(new RepositoryRuns.Progress(new RepositoriesStatus(3, 3, 0, 1, 2, 0, 1, 1),
-                new UsageStatus(3L, 30L, 4L, 5L, 0.3, List.of()),
+                new UsageStatus(3L, 30L, 4L, 5L, 0.3, List.of(), null),
                 runs(template).get(1).getMetadata().getName() + ": first"), advance(template));
         assertTrue(Runs.undelivered(swarm.now(template)));
         assertFalse(repositories.improved(swarm.now(template)));

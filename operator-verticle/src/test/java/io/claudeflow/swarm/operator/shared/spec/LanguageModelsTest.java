@@ -139,7 +139,7 @@ class LanguageModelsTest {
         var own = Json.read(models.environment(agent).getFirst().getValue(), AgentModel.class);
         assertEquals(own, own.using(Objects.requireNonNull(gateway.languageModels().get("big"))),
                 "kept answers stay valid");
-        assertEquals(new GatewayConfig.Provider("https://two/v1", null, Map.of(), null, false),
+        assertEquals(new GatewayConfig.Provider("https://two/v1", null, Map.of(), null, false, Map.of(), Map.of(), 0),
                 gateway.providers()
                         .get(Objects.requireNonNull(gateway.languageModels().get("small")).choice().provider()));
     }

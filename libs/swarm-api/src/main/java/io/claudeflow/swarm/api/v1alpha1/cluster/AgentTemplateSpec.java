@@ -65,33 +65,4 @@ public record AgentTemplateSpec(
         specialization = Absent.list(specialization);
     }
 
-    /**
-     * Leaves the fields after {@code injectAgent} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public AgentTemplateSpec(@Nullable String image, @Nullable ResourcesSpec resources,
-            @Nullable PodSecurityContext securityContext, Map<String, String> nodeSelector,
-            List<Toleration> tolerations, @Nullable Affinity affinity, List<EnvVar> env, @Nullable LlmSpec llm,
-            @Nullable Quantity storage, Map<String, AgentTypeSpec> types, @Nullable Integer maxConcurrentTasks,
-            @Nullable Boolean injectAgent) {
-        this(image, resources, securityContext, nodeSelector, tolerations, affinity, env, llm, storage, types,
-                maxConcurrentTasks, injectAgent, List.of(), List.of(), null);
-    }
-
-    /**
-     * Leaves {@code maxConcurrentTasks} and {@code injectAgent} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public AgentTemplateSpec(@Nullable String image, @Nullable ResourcesSpec resources,
-            @Nullable PodSecurityContext securityContext, Map<String, String> nodeSelector,
-            List<Toleration> tolerations, @Nullable Affinity affinity, List<EnvVar> env, @Nullable LlmSpec llm,
-            @Nullable Quantity storage, Map<String, AgentTypeSpec> types) {
-        this(image, resources, securityContext, nodeSelector, tolerations, affinity, env, llm, storage, types, null,
-                null);
-    }
-
 }

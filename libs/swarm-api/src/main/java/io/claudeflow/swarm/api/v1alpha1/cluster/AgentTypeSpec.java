@@ -60,31 +60,4 @@ public record AgentTypeSpec(
         specialization = Absent.list(specialization);
     }
 
-    /**
-     * Leaves the fields after {@code maxConcurrentTasks} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public AgentTypeSpec(@Nullable String image, @Nullable ResourcesSpec resources,
-            @Nullable PodSecurityContext securityContext, @Nullable Map<String, String> nodeSelector,
-            @Nullable List<Toleration> tolerations, @Nullable Affinity affinity, List<EnvVar> env,
-            @Nullable LlmSpec llm, @Nullable Quantity storage, @Nullable Integer maxConcurrentTasks) {
-        this(image, resources, securityContext, nodeSelector, tolerations, affinity, env, llm, storage,
-                maxConcurrentTasks, List.of(), List.of(), null);
-    }
-
-    /**
-     * Leaves {@code maxConcurrentTasks} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public AgentTypeSpec(@Nullable String image, @Nullable ResourcesSpec resources,
-            @Nullable PodSecurityContext securityContext, @Nullable Map<String, String> nodeSelector,
-            @Nullable List<Toleration> tolerations, @Nullable Affinity affinity, List<EnvVar> env,
-            @Nullable LlmSpec llm, @Nullable Quantity storage) {
-        this(image, resources, securityContext, nodeSelector, tolerations, affinity, env, llm, storage, null);
-    }
-
 }

@@ -17,9 +17,4 @@ public record ArtifactsSpec(
         @JsonPropertyDescription("The S3 service of the path. Default: Amazon S3 in us-east-1, without credentials.") //
         NeuralSpec.@Nullable StorageSpec storage,
         @JsonPropertyDescription("Limit of the folder in which a local swarm keeps them, for example 50Gi. Default 10Gi. Other swarms have no folder.") //
-        @Nullable Quantity size) {
-    /** Without a limit of its own for the folder. */
-    public ArtifactsSpec(String path, NeuralSpec.@Nullable StorageSpec storage) {
-        this(path, storage, null);
-    }
-}
+        @Nullable Quantity size) {}

@@ -75,37 +75,6 @@ public record AutoscalingSpec(
         metrics = Absent.list(metrics);
     }
 
-    /**
-     * Leaves {@code warm}, {@code warmResources}, {@code manualHold} and {@code prometheusUrl} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public AutoscalingSpec(@Nullable Boolean enabled, @Nullable Integer minAgents, @Nullable Integer maxAgents,
-            @Nullable Integer targetUtilization, Map<String, Integer> topologyRatios, List<MetricSpec> metrics,
-            @Nullable PredictionSpec prediction, @Nullable HorizontalPodAutoscalerBehavior behavior,
-            @Nullable CostSpec cost) {
-        this(enabled, minAgents, maxAgents, targetUtilization, topologyRatios, metrics, prediction, behavior, cost,
-                null, null, null, null, null);
-    }
-
-    /**
-     * Leaves {@code secretRef} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public AutoscalingSpec(@Nullable Boolean enabled, @Nullable Integer minAgents, @Nullable Integer maxAgents,
-            @Nullable Integer targetUtilization, Map<String, Integer> topologyRatios, List<MetricSpec> metrics,
-            @Nullable PredictionSpec prediction, @Nullable HorizontalPodAutoscalerBehavior behavior,
-            @Nullable CostSpec cost,
-            @Nullable IntOrString warm, @Nullable ResourcesSpec warmResources, @Nullable String manualHold,
-            @Nullable String prometheusUrl) {
-        this(enabled, minAgents, maxAgents, targetUtilization, topologyRatios, metrics, prediction, behavior, cost,
-                warm, warmResources,
-                manualHold, prometheusUrl, null);
-    }
-
     /** Whether the number of agents follows the load; the default is true. */
     public boolean on() {
         return !Boolean.FALSE.equals(enabled);

@@ -34,13 +34,6 @@ public record BackupStatus(
         items = Absent.list(items);
     }
 
-    /** @deprecated use the constructor with all components */
-    @Deprecated
-    public BackupStatus(List<Item> items, @Nullable String activity, @Nullable String request,
-            @Nullable String requestedBackup) {
-        this(items, activity, request, requestedBackup, null, null, null);
-    }
-
     /** One backup. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -52,10 +45,5 @@ public record BackupStatus(
             @JsonPropertyDescription("The size of its file.") //
             long bytes,
             @JsonPropertyDescription("True if a part is missing, or was copied from an earlier backup.") //
-            @Nullable Boolean incomplete) {
-        /** A complete backup. */
-        public Item(String id, String createdAt, long bytes) {
-            this(id, createdAt, bytes, null);
-        }
-    }
+            @Nullable Boolean incomplete) {}
 }

@@ -25,16 +25,6 @@ public record CostSpec(
         prices = Absent.map(prices);
     }
 
-    /**
-     * Leaves {@code prices} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public CostSpec(@Nullable SpotSpec spot, @Nullable BigDecimal monthlyBudget) {
-        this(spot, monthlyBudget, Map.of());
-    }
-
     /** Agents on interruptible nodes. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -48,16 +38,6 @@ public record CostSpec(
             @Size(max = 8) Map<String, String> nodeSelector) {
         public SpotSpec {
             nodeSelector = Absent.map(nodeSelector);
-        }
-
-        /**
-         * Leaves {@code nodeSelector} unset.
-         *
-         * @deprecated use the constructor with all components
-         */
-        @Deprecated
-        public SpotSpec(@Nullable BigDecimal share, @Nullable Boolean fallback) {
-            this(share, fallback, Map.of());
         }
     }
 }

@@ -48,32 +48,6 @@ public record HiveMindSpec(
     /** The maximum in the schema. */
     public static final int MAX_REPLICAS = 9;
 
-    /**
-     * Leaves {@code agentLease} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public HiveMindSpec(@Nullable Boolean enabled, @Nullable Integer replicas, @Nullable Quantity databaseSize,
-            @Nullable String syncInterval, @Nullable Boolean backupEnabled, @Nullable String backupInterval,
-            @Nullable Boolean retainVolumes) {
-        this(enabled, replicas, databaseSize, syncInterval, backupEnabled, backupInterval, retainVolumes, null, null,
-                null);
-    }
-
-    /**
-     * Leaves {@code backup} and {@code restoreFrom} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public HiveMindSpec(@Nullable Boolean enabled, @Nullable Integer replicas, @Nullable Quantity databaseSize,
-            @Nullable String syncInterval, @Nullable Boolean backupEnabled, @Nullable String backupInterval,
-            @Nullable Boolean retainVolumes, @Nullable AgentLeaseSpec agentLease) {
-        this(enabled, replicas, databaseSize, syncInterval, backupEnabled, backupInterval, retainVolumes, agentLease,
-                null, null);
-    }
-
     /** Whether knowledge is synchronised and backed up; the default is true. */
     public boolean on() {
         return !Boolean.FALSE.equals(enabled);

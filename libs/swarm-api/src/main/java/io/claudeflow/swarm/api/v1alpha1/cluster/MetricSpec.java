@@ -30,16 +30,6 @@ public record MetricSpec(
         @Required IntOrString target,
         @JsonPropertyDescription("PromQL with one result, for a custom metric that is read from prometheusUrl.") //
         @Size(min = 1, max = 2048) @Nullable String query) {
-    /**
-     * Leaves {@code query} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public MetricSpec(Type type, @Nullable String name, IntOrString target) {
-        this(type, name, target, null);
-    }
-
     /** The source of the values. */
     public enum Type {
         CPU,

@@ -39,28 +39,6 @@ public record NetworkSpec(
                 + " The operator adapts the pods, the Services and the NetworkPolicies to it. Default: none.") //
         @Nullable ServiceMesh serviceMesh) {
 
-    /** Without a service mesh. */
-    public NetworkSpec(@Nullable EgressSpec egress, @Nullable IngressSpec ingress, @Nullable Boolean tcpBridge,
-            @Nullable ProxySpec proxy, @Nullable TrustedCaSpec trustedCa, @Nullable Dns dns) {
-        this(egress, ingress, tcpBridge, proxy, trustedCa, dns, null);
-    }
-
-    /** With any name server. */
-    public NetworkSpec(@Nullable EgressSpec egress, @Nullable IngressSpec ingress, @Nullable Boolean tcpBridge,
-            @Nullable ProxySpec proxy, @Nullable TrustedCaSpec trustedCa) {
-        this(egress, ingress, tcpBridge, proxy, trustedCa, null);
-    }
-
-    /** Without a proxy and further authorities. */
-    public NetworkSpec(@Nullable EgressSpec egress, @Nullable IngressSpec ingress, @Nullable Boolean tcpBridge) {
-        this(egress, ingress, tcpBridge, null, null);
-    }
-
-    /** Without the TCP bridge. */
-    public NetworkSpec(@Nullable EgressSpec egress, @Nullable IngressSpec ingress) {
-        this(egress, ingress, null);
-    }
-
     /** Whether agents and Jobs may reach every address. */
     public boolean leavesEgressOpen() {
         return egress == null || EgressSpec.OPEN.equals(egress.word());

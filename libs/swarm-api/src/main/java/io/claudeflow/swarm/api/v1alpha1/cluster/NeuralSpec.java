@@ -37,17 +37,6 @@ public record NeuralSpec(
         models = Absent.list(models);
     }
 
-    /**
-     * Leaves {@code replicas} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public NeuralSpec(@Nullable Boolean enabled, @Nullable Acceleration acceleration, @Nullable Boolean trainingEnabled,
-            List<ModelSpec> models, @Nullable StorageSpec storage) {
-        this(enabled, acceleration, trainingEnabled, null, models, storage);
-    }
-
     /** Whether models are served; the default is true. */
     public boolean on() {
         return !Boolean.FALSE.equals(enabled);
@@ -84,17 +73,7 @@ public record NeuralSpec(
             @Pattern("^[0-9a-fA-F]{64}$") @Nullable String sha256,
             @JsonPropertyDescription("Maximum number of rows of waiting requests in one batch. Default 64 for"
                     + " pattern-recognition, prediction and optimization, else 1.") //
-            @Min(1) @Max(4096) @Nullable Integer maxBatch) {
-        /**
-         * Leaves {@code sha256} and {@code maxBatch} unset.
-         *
-         * @deprecated use the constructor with all components
-         */
-        @Deprecated
-        public ModelSpec(String name, @Nullable String type, @Nullable String path) {
-            this(name, type, path, null, null);
-        }
-    }
+            @Min(1) @Max(4096) @Nullable Integer maxBatch) {}
 
     /** An S3 service. */
     @JsonIgnoreProperties(ignoreUnknown = true)

@@ -23,14 +23,4 @@ public record PredictionSpec(
                 + " Default: adapted so that 1 % of the steps wait more than 2s.") //
         @Min(value = 0, inclusive = false) @Max(value = 1, inclusive = false) @Nullable BigDecimal confidence,
         @JsonPropertyDescription("Period after which the load repeats, for example 1d; capped at 1d. Default: none.") //
-        @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String season) {
-    /**
-     * Leaves {@code season} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public PredictionSpec(@Nullable String model, @Nullable String horizon, @Nullable BigDecimal confidence) {
-        this(model, horizon, confidence, null);
-    }
-}
+        @Size(max = Patterns.DURATION_LENGTH) @Pattern(Patterns.DURATION) @Nullable String season) {}

@@ -45,30 +45,6 @@ public record SwarmClusterStatus(
         conditions = Absent.list(conditions);
     }
 
-    /**
-     * Leaves {@code autoscaling} unset.
-     *
-     * @deprecated use {@link #builder()}
-     */
-    @Deprecated
-    public SwarmClusterStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable Integer replicas,
-            @Nullable String selector, @Nullable AgentCounts agents, @Nullable MeshStatus mesh,
-            Map<String, String> endpoints, List<Condition> conditions) {
-        this(phase, observedGeneration, replicas, selector, agents, mesh, null, null, endpoints, conditions);
-    }
-
-    /**
-     * Leaves {@code backups} unset.
-     *
-     * @deprecated use {@link #builder()}
-     */
-    @Deprecated
-    public SwarmClusterStatus(@Nullable Phase phase, @Nullable Long observedGeneration, @Nullable Integer replicas,
-            @Nullable String selector, @Nullable AgentCounts agents, @Nullable MeshStatus mesh,
-            @Nullable AutoscalingStatus autoscaling, Map<String, String> endpoints, List<Condition> conditions) {
-        this(phase, observedGeneration, replicas, selector, agents, mesh, autoscaling, null, endpoints, conditions);
-    }
-
     /** An empty builder. */
     public static Builder builder() {
         return new Builder();

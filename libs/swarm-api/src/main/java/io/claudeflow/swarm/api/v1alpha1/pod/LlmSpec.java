@@ -49,36 +49,6 @@ public record LlmSpec(
         prices = Absent.map(prices);
     }
 
-    /** Leaves {@code takesPdf} unset. */
-    public LlmSpec(@Nullable String endpoint, @Nullable String model, @Nullable SecretRef secretRef, @Nullable Api api,
-            @Nullable String instructions, @Nullable Map<String, Object> options, Map<String, String> headers,
-            @Nullable String ca, @Nullable Integer context, List<FallbackSpec> fallbacks,
-            Map<String, PriceSpec> prices) {
-        this(endpoint, model, secretRef, api, instructions, options, headers, ca, context, fallbacks, prices, null);
-    }
-
-    /**
-     * Leaves {@code fallbacks} and {@code prices} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public LlmSpec(@Nullable String endpoint, @Nullable String model, @Nullable SecretRef secretRef, @Nullable Api api,
-            @Nullable String instructions, @Nullable Map<String, Object> options, Map<String, String> headers,
-            @Nullable String ca, @Nullable Integer context) {
-        this(endpoint, model, secretRef, api, instructions, options, headers, ca, context, List.of(), Map.of());
-    }
-
-    /**
-     * Leaves the other fields unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public LlmSpec(@Nullable String endpoint, @Nullable String model, @Nullable SecretRef secretRef) {
-        this(endpoint, model, secretRef, null, null, null, Map.of(), null, null);
-    }
-
     /** OpenAI's Chat Completions and Responses, and Anthropic's Messages. */
     public enum Api {
         CHAT,

@@ -22,12 +22,6 @@ public record PriceSpec(
         @Min(0) @Nullable BigDecimal cacheWrite,
         @JsonPropertyDescription("USD. A swarm that has a price without a currency uses only such prices, and neither the table of prices nor the costs that providers report.") //
         @Nullable Currency currency) {
-    /** Leaves {@code currency} unset. */
-    public PriceSpec(BigDecimal input, BigDecimal output, @Nullable BigDecimal cacheRead,
-            @Nullable BigDecimal cacheWrite) {
-        this(input, output, cacheRead, cacheWrite, null);
-    }
-
     /** The currency of the table of prices. */
     public enum Currency {
         USD

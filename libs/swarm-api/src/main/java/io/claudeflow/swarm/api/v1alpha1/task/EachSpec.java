@@ -24,16 +24,4 @@ public record EachSpec(
         @JsonPropertyDescription("Whether an item that is too long for one request loses its middle, with a warning, instead of being read in parts. Default false.") //
         @Nullable Boolean cut,
         @JsonPropertyDescription("Whether each value of a model's answer is looked up in the item's document or row. An item with a value that is not found gets a warning. Default false.") //
-        @Nullable Boolean sources) {
-    /** With the fields of release 0.4.0. */
-    public EachSpec(@Nullable String pattern, @Nullable Boolean isolate, @Nullable String data,
-            @Nullable Boolean stdin, @Nullable Boolean raw, @Nullable Boolean cut) {
-        this(pattern, isolate, data, stdin, raw, cut, null);
-    }
-
-    /** With the fields of release 0.3.0. */
-    public EachSpec(@Nullable String pattern, @Nullable Boolean isolate, @Nullable String data,
-            @Nullable Boolean stdin) {
-        this(pattern, isolate, data, stdin, null, null);
-    }
-}
+        @Nullable Boolean sources) {}

@@ -22,10 +22,4 @@ public record ModelUsageStatus(
         @JsonPropertyDescription("Cost of these calls; absent unless all had a price.") //
         @Nullable Double cost,
         @JsonPropertyDescription("Currency of the cost, and whether it is an estimate.") //
-        @Nullable CostBasisStatus costBasis) {
-    /** Leaves {@code costBasis} unset. */
-    public ModelUsageStatus(@Nullable String model, @Nullable Long calls, @Nullable Long inputTokens,
-            @Nullable Long cachedTokens, @Nullable Long outputTokens, @Nullable Double cost) {
-        this(model, calls, inputTokens, cachedTokens, outputTokens, cost, null);
-    }
-}
+        @Nullable CostBasisStatus costBasis) {}

@@ -27,15 +27,4 @@ public record ProofStatus(
     public ProofStatus {
         tests = Absent.list(tests);
     }
-
-    /**
-     * Leaves {@code review} and {@code expectations} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public ProofStatus(@Nullable Boolean proven, @Nullable String reason, @Nullable String message,
-            List<String> tests) {
-        this(proven, reason, message, tests, null, null);
-    }
 }

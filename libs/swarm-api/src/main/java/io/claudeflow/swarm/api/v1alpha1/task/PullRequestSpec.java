@@ -46,11 +46,4 @@ public record PullRequestSpec(
     public PullRequestSpec {
         labels = Absent.list(labels);
     }
-
-    /** The constructor of release 0.4.0, which has neither a number nor an author. */
-    public PullRequestSpec(@Nullable Boolean draft, @Nullable String title, List<String> labels,
-            @Nullable Boolean allowCiChanges, @Nullable Reference secretRef, @Nullable String branch,
-            @Nullable String base, @Nullable Long issue, @Nullable Integer maxOpen) {
-        this(draft, title, labels, allowCiChanges, secretRef, branch, base, issue, maxOpen, null, null);
-    }
 }

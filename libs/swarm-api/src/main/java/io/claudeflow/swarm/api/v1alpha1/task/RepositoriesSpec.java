@@ -42,16 +42,4 @@ public record RepositoriesSpec(
         maintainers = Absent.list(maintainers);
         branches = Absent.list(branches);
     }
-
-    /** Without logs, as in release 0.5.0. */
-    public RepositoriesSpec(List<String> urls, @Nullable Reference secretRef, @Nullable String issueLabel,
-            @Nullable Integer parallelism, List<String> maintainers, @Nullable Boolean reviews, List<String> branches) {
-        this(urls, secretRef, issueLabel, parallelism, maintainers, reviews, branches, null);
-    }
-
-    /** Without maintainers and reviews, as in release 0.4.0. */
-    public RepositoriesSpec(List<String> urls, @Nullable Reference secretRef, @Nullable String issueLabel,
-            @Nullable Integer parallelism) {
-        this(urls, secretRef, issueLabel, parallelism, List.of(), null, List.of());
-    }
 }

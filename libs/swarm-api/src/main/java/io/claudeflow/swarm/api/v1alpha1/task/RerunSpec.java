@@ -33,23 +33,4 @@ public record RerunSpec(
         parameters = Absent.map(parameters);
         items = Absent.list(items);
     }
-
-    /** @deprecated leaves {@code items} empty; use the constructor with all components */
-    @Deprecated
-    public RerunSpec(Integer number, @Nullable Boolean all, Map<String, String> parameters, @Nullable String from,
-            @Nullable Integer repairs) {
-        this(number, all, parameters, from, repairs, List.of());
-    }
-
-    /** @deprecated leaves {@code repairs} unset; use the constructor with all components */
-    @Deprecated
-    public RerunSpec(Integer number, @Nullable Boolean all, Map<String, String> parameters, @Nullable String from) {
-        this(number, all, parameters, from, null);
-    }
-
-    /** @deprecated leaves {@code from} unset; use the constructor with all components */
-    @Deprecated
-    public RerunSpec(Integer number, @Nullable Boolean all, Map<String, String> parameters) {
-        this(number, all, parameters, null);
-    }
 }

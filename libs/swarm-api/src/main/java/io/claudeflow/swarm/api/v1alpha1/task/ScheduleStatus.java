@@ -21,15 +21,11 @@ public record ScheduleStatus(
         @Nullable String times,
         @JsonPropertyDescription("When repositories.reviews was turned on (RFC 3339). Earlier labels and reviews on pull requests start nothing.") //
         @Nullable String reviewsSince) {
-    /** Without reviews, as in release 0.4.0. */
-    public ScheduleStatus(@Nullable String nextRunAt, @Nullable String lastRunAt, @Nullable String lastRun,
-            @Nullable String resumedAt, @Nullable String times) {
-        this(nextRunAt, lastRunAt, lastRun, resumedAt, times, null);
-    }
+    /** The status of a template that has had no run. */
+    public static final ScheduleStatus NONE = new ScheduleStatus(null, null, null, null, null, null);
 
-    /** The runs of a template that no restore has created. */
-    public ScheduleStatus(@Nullable String nextRunAt, @Nullable String lastRunAt, @Nullable String lastRun) {
-        this(nextRunAt, lastRunAt, lastRun, null, null);
+    public ScheduleStatus withLastRun(String dueAt, @Nullable String name) {
+        return new ScheduleStatus(nextRunAt, dueAt, name, resumedAt, times, reviewsSince);
     }
 
     public ScheduleStatus withNextRunAt(@Nullable String time) {

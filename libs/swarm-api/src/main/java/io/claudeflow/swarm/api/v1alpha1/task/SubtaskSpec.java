@@ -60,29 +60,4 @@ public record SubtaskSpec(
         dependsOn = Absent.list(dependsOn);
         items = items == null ? null : List.copyOf(items);
     }
-
-    /**
-     * Leaves {@code itemsFrom} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public SubtaskSpec(String name, String task, List<String> dependsOn, @Nullable String agentType,
-            @Nullable Strategy strategy, @Nullable String when, @Nullable List<String> items,
-            @Nullable Integer parallelism, @Nullable Boolean optional, SwarmTaskSpec.@Nullable Executor executor,
-            @Nullable Map<String, Object> answer) {
-        this(name, task, dependsOn, agentType, strategy, when, items, parallelism, optional, executor, answer, null);
-    }
-
-    /**
-     * Leaves {@code executor} and {@code answer} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public SubtaskSpec(String name, String task, List<String> dependsOn, @Nullable String agentType,
-            @Nullable Strategy strategy, @Nullable String when, @Nullable List<String> items,
-            @Nullable Integer parallelism, @Nullable Boolean optional) {
-        this(name, task, dependsOn, agentType, strategy, when, items, parallelism, optional, null, null, null);
-    }
 }

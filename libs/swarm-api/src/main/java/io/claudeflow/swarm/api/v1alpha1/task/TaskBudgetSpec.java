@@ -16,9 +16,4 @@ public record TaskBudgetSpec(
         @JsonPropertyDescription("Answers of the model in each conversation of executor llm. Default 40, and 200 with a shell and inputs.") //
         @Min(1) @Max(1_000) @Nullable Integer turns,
         @JsonPropertyDescription("What the calls of the task and of the tasks that it submits may cost, in US dollars, or in the currency of llm.prices that name none. A model without a price is then refused. Default: no limit.") //
-        @Min(0) @Max(1_000_000) @Nullable Double cost) {
-    /** Leaves {@code cost} unset. */
-    public TaskBudgetSpec(@Nullable Long tokens, @Nullable Integer turns) {
-        this(tokens, turns, null);
-    }
-}
+        @Min(0) @Max(1_000_000) @Nullable Double cost) {}

@@ -28,21 +28,4 @@ public record UsageStatus(
     public UsageStatus {
         models = Absent.list(models);
     }
-
-    /** Leaves {@code costBasis} unset. */
-    public UsageStatus(@Nullable Long calls, @Nullable Long inputTokens, @Nullable Long cachedTokens,
-            @Nullable Long outputTokens, @Nullable Double cost, List<ModelUsageStatus> models) {
-        this(calls, inputTokens, cachedTokens, outputTokens, cost, models, null);
-    }
-
-    /**
-     * Leaves {@code cost} and {@code models} unset.
-     *
-     * @deprecated use the constructor with all components
-     */
-    @Deprecated
-    public UsageStatus(@Nullable Long calls, @Nullable Long inputTokens, @Nullable Long cachedTokens,
-            @Nullable Long outputTokens) {
-        this(calls, inputTokens, cachedTokens, outputTokens, null, List.of());
-    }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
+import io.claudeflow.swarm.api.v1alpha1.task.TaskStatusBuilder;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.TestSwarm;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +28,7 @@ class StatusWriterTest {
         swarm.close();
     }
 
-    private static SwarmTaskStatus.Builder status() {
+    private static TaskStatusBuilder status() {
         return SwarmTaskStatus.builder();
     }
 
