@@ -18,6 +18,8 @@
     <module>libs/mesh-kit</module>
     <module>libs/mesh-api</module>
     <module>libs/task-json</module>
+    <module>libs/swarm-spec</module>
+    <module>libs/voting</module>
     <module>libs/workspace</module>
     <module>libs/documents</module>
     <module>libs/tables</module>
@@ -149,6 +151,8 @@
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>jobs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>tables</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-spec</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>voting</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-benchmarks</artifactId><version>${project.version}</version></dependency>
 

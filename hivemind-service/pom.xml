@@ -8,6 +8,7 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-api</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>voting</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>compiler</artifactId></dependency>
     <dependency><groupId>dev.cel</groupId><artifactId>runtime</artifactId></dependency>

@@ -9,6 +9,7 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-api</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>mesh-kit</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-spec</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>

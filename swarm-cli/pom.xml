@@ -17,6 +17,8 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>documents</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>voting</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-spec</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>tables</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>jobs</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-client</artifactId></dependency>

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.hivemind;
 
 import io.claudeflow.swarm.hivemind.adapter.http.RequestMetrics;
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskTotals;
@@ -12,6 +11,7 @@ import io.claudeflow.swarm.kit.metrics.Metrics;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.voting.Decision;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;

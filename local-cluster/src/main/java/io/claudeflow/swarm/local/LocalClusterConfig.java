@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.local;
 
+import io.claudeflow.swarm.kit.process.SearchPath;
 import io.claudeflow.swarm.local.kubelet.Image;
 import io.claudeflow.swarm.local.kubelet.Isolation;
 import io.claudeflow.swarm.local.kubelet.KubeletConfig.JavaCommand;
-import io.claudeflow.swarm.local.process.SearchPath;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
 import java.util.Map;

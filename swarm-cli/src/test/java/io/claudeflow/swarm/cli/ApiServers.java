@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli;
 
+import io.claudeflow.swarm.kit.process.SearchPath;
 import io.claudeflow.swarm.local.api.ApiServer;
 import io.claudeflow.swarm.local.api.ApiServerConfig;
 import io.claudeflow.swarm.local.api.Credentials;
 import io.claudeflow.swarm.local.kubeapi.KubeApiServer;
 import io.claudeflow.swarm.local.kubeapi.KubeApiServerConfig;
-import io.claudeflow.swarm.local.process.SearchPath;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;

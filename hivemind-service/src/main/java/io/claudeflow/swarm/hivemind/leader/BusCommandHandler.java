@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader;
 
-import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.leader.decisions.AwaitedVoters;
 import io.claudeflow.swarm.hivemind.leader.decisions.DecisionService;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
@@ -31,6 +30,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.token.Trust;
 import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.claudeflow.swarm.taskjson.TaskPlanner;
+import io.claudeflow.swarm.voting.Question;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.util.Map;
 import java.util.stream.Stream;
 

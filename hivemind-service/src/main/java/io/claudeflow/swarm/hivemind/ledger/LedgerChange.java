@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
@@ -12,6 +11,7 @@ import io.claudeflow.swarm.hivemind.ledger.swarm.SwarmSettings;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.Tombstone;
 import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.voting.Decision;
 import org.jspecify.annotations.Nullable;
 
 /** One change that an entry made. Applied in order to an image, these give the ledger's present state. */

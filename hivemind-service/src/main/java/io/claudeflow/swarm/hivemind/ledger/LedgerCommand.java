@@ -1,8 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.Voter;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
@@ -20,6 +17,9 @@ import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.Voter;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
-import io.claudeflow.swarm.hivemind.decision.Ballot;
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.events.EventData;
 import io.claudeflow.swarm.hivemind.events.EventId;
 import io.claudeflow.swarm.hivemind.events.EventType;
@@ -15,6 +13,8 @@ import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.voting.Ballot;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.task.LedgerBytes;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

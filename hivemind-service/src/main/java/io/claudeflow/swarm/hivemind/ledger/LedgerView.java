@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.client.Clients;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
@@ -18,6 +17,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

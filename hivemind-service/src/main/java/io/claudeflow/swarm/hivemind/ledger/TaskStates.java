@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.patch.BaselineStop;
 import io.claudeflow.swarm.hivemind.ledger.patch.NetworkStop;
 import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
@@ -22,6 +21,7 @@ import io.claudeflow.swarm.mesh.hivemind.JobAttempt;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
+import io.claudeflow.swarm.voting.Decision;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchWarnings;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
@@ -13,6 +12,7 @@ import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.port;
 
-import io.claudeflow.swarm.hivemind.decision.Question;
+import io.claudeflow.swarm.voting.Question;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.hivemind.port;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Question;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,6 @@
 package io.claudeflow.swarm.hivemind.codec;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
-import io.claudeflow.swarm.hivemind.decision.Ballot;
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.Tally;
-import io.claudeflow.swarm.hivemind.decision.Voter;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
@@ -47,6 +41,12 @@ import io.claudeflow.swarm.mesh.hivemind.Timeouts;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.voting.Ballot;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.Tally;
+import io.claudeflow.swarm.voting.Voter;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.hivemind.leader;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskTotals;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

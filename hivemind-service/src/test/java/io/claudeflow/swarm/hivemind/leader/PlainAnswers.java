@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.hivemind.leader;
 
 import io.claudeflow.swarm.hivemind.adapter.json.CanonicalAnswers;
-import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
+import io.claudeflow.swarm.voting.Question;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.hivemind.sim;
 
-import io.claudeflow.swarm.hivemind.decision.Ballot;
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Queen;
+import io.claudeflow.swarm.voting.Ballot;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Question;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.hivemind.sim;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerChange;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -13,6 +12,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.swarm.DecisionsImage;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

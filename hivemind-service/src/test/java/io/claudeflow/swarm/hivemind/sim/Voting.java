@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.hivemind.sim;
 
-import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.voting.Question;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

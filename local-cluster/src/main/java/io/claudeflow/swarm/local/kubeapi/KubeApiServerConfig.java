@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.kubeapi;
 
-import io.claudeflow.swarm.local.process.SearchPath;
+import io.claudeflow.swarm.kit.process.SearchPath;
 import java.nio.file.Path;
 import java.time.Duration;
 

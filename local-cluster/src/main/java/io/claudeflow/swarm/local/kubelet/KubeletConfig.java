@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
-import io.claudeflow.swarm.local.process.SearchPath;
+import io.claudeflow.swarm.kit.process.SearchPath;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
 import java.util.Map;

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.NewSession;
 import io.claudeflow.swarm.kit.process.ProcessRecord;
+import io.claudeflow.swarm.kit.process.SearchPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

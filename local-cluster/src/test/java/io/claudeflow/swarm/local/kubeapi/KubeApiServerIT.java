@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.ProcessRecord;
-import io.claudeflow.swarm.local.process.SearchPath;
+import io.claudeflow.swarm.kit.process.SearchPath;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package io.claudeflow.swarm.local.kubelet;
 
 import static org.awaitility.Awaitility.await;
 
+import io.claudeflow.swarm.kit.process.SearchPath;
 import io.claudeflow.swarm.local.LocalCluster;
 import io.claudeflow.swarm.local.LocalClusterConfig;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import io.claudeflow.swarm.local.kubeapi.RealApiServer;
 import io.claudeflow.swarm.local.kubelet.KubeletConfig.JavaCommand;
-import io.claudeflow.swarm.local.process.SearchPath;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;

@@ -4,7 +4,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.backup.BackupOrder;
 import io.claudeflow.swarm.mesh.backup.BackupPart;
 import io.claudeflow.swarm.mesh.backup.PartTransfer;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

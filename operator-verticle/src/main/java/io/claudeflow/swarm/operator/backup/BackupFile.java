@@ -6,7 +6,7 @@ import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.backup.BackupPart;
 import io.claudeflow.swarm.mesh.backup.PartTransfer;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -7,7 +7,7 @@ import io.claudeflow.swarm.operator.cluster.certificate.Issuer;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ServerSideApply;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

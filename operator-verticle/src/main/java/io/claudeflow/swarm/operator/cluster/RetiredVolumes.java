@@ -7,7 +7,7 @@ import io.claudeflow.swarm.operator.cluster.resources.HivemindObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.cluster.resources.RaftBootstrap;
 import io.claudeflow.swarm.operator.cluster.resources.RaftVoters;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

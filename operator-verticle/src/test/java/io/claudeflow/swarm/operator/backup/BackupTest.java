@@ -12,7 +12,7 @@ import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.transfer.S3Storage;
 import io.claudeflow.swarm.mesh.backup.BackupOrder;
 import io.claudeflow.swarm.mesh.backup.BackupPart;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

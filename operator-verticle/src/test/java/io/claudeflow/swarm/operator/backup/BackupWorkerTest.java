@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.mesh.backup.BackupOrder;
 import io.claudeflow.swarm.mesh.backup.BackupPart;
 import io.claudeflow.swarm.mesh.backup.BackupReport;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -39,11 +39,7 @@ class CommandEdgesTest {
             new Allowed("monitoring/.*", "operator.cluster.adapter.monitoring.*",
                     "it prints the same rules and dashboards that the operator installs"),
             new Allowed("autoscale/.*", "autoscaler.simulation.*|operator.mesh.autoscaling.ScalingPolicies",
-                    "the simulator runs the real autoscaler, with the policy that the operator would give it"),
-            new Allowed("decision/Recount.java", "hivemind.decision.*",
-                    "a recount uses the hive-mind's own voting rules"),
-            new Allowed("llm/.*", "operator.shared.(spec.LanguageModels|identity.ClusterNames)",
-                    "it names the Secret of a key, and recognises the gateway's new settings, as the operator does"));
+                    "the simulator runs the real autoscaler, with the policy that the operator would give it"));
 
     /** Reads sources, because the use of a constant leaves no dependency in a class file. */
     private static List<Use> uses() throws IOException {

@@ -69,7 +69,7 @@ class VendorHomesTest {
                         "a model or a backup is a file, wherever it is kept"),
                 new Home(List.of("io.javaoperatorsdk.."), List.of("..operator..", "..swarm.api.."),
                         "only the operator reconciles"),
-                new Home(List.of("io.fabric8.."), List.of("..kit.kube", "..swarm.api..", "..operator..",
+                new Home(List.of("io.fabric8.."), List.of("..kit.kube", "..swarm.api..", "..swarm.spec..", "..operator..",
                         "..swarm.local..", "..swarm.cli..", "..swarm.client.kube"), "hive-mind and agents have no Kubernetes client"),
                 new Home(List.of("io.modelcontextprotocol.."), List.of("..gateway.adapter.mcp", "..cli.mcp"),
                         "a tool is the same in every revision of the protocol"),

@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.cli.decision;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.hivemind.decision.Ballot;
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.Question.Kind;
-import io.claudeflow.swarm.hivemind.decision.RoundCount;
-import io.claudeflow.swarm.hivemind.decision.Voter;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.voting.Ballot;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.Question.Kind;
+import io.claudeflow.swarm.voting.RoundCount;
+import io.claudeflow.swarm.voting.Voter;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.service.HivemindClient;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of one call of a model with a tool. The tool needs approval, so the conversation stops before it would run. */

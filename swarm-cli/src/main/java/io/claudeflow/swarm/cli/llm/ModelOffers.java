@@ -3,7 +3,7 @@ package io.claudeflow.swarm.cli.llm;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.local.process.SearchPath;
+import io.claudeflow.swarm.kit.process.SearchPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.kube.KubeRefusal;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.spec.LanguageModels;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;

@@ -12,7 +12,7 @@ import io.claudeflow.swarm.client.yaml.Manifest;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.NewSession;
-import io.claudeflow.swarm.local.process.SearchPath;
+import io.claudeflow.swarm.kit.process.SearchPath;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

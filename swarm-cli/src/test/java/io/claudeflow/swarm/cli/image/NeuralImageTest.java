@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.claudeflow.swarm.cli.image.agent.LocalAgent;
 import io.claudeflow.swarm.kit.config.Environment;
+import io.claudeflow.swarm.kit.process.SearchPath;
 import io.claudeflow.swarm.local.kubelet.Image;
-import io.claudeflow.swarm.local.process.SearchPath;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import java.io.IOException;
 import java.nio.file.Path;

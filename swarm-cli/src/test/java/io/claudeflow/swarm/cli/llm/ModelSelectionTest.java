@@ -12,7 +12,7 @@ import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.target.KubeTarget;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.spec.LanguageModels;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.ledger.client.ClientTask;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests.Draft;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests.Vote;
 import io.claudeflow.swarm.kit.http.JsonFields;
 import io.claudeflow.swarm.kit.http.UnreadableRequestException;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.voting.Question;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.List;

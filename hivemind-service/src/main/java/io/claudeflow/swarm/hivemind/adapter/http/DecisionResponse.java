@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Question;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests.Seen;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.text.EnumNames;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Question;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -28,7 +28,7 @@ record DecisionResponse(String id, String state, String question, String kind, L
         @Nullable String outcome, @Nullable String option, @Nullable String reason, @Nullable Instant decidedAt,
         @Nullable Tally tally, Map<String, String> consensus, long index,
         @Nullable List<VoteSummary.Candidate> candidates, @Nullable String baseline) {
-    private static final BigDecimal ONE = BigDecimal.valueOf(io.claudeflow.swarm.hivemind.decision.Voter.ONE);
+    private static final BigDecimal ONE = BigDecimal.valueOf(io.claudeflow.swarm.voting.Voter.ONE);
 
     record Option(String name, @Nullable String content) {}
 

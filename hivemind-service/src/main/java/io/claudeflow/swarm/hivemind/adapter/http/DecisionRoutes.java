@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests.Seen;
@@ -8,6 +7,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.QueryParameters;
+import io.claudeflow.swarm.voting.Decision;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import java.time.Duration;

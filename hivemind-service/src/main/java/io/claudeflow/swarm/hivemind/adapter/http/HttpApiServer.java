@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.hivemind.decision.DecisionCodes;
 import io.claudeflow.swarm.hivemind.port.LeaderServices;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -16,6 +15,7 @@ import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.kit.http.Routes;
 import io.claudeflow.swarm.kit.http.TokenHandler;
 import io.claudeflow.swarm.kit.tls.Certificates;
+import io.claudeflow.swarm.voting.DecisionCodes;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.events.EventLog;
 import io.claudeflow.swarm.hivemind.events.EventType;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskLimits;
@@ -9,6 +8,7 @@ import io.claudeflow.swarm.hivemind.port.TaskRequests.Query;
 import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.voting.Decision;
 import io.vertx.core.MultiMap;
 import java.time.Duration;
 import java.util.Map;

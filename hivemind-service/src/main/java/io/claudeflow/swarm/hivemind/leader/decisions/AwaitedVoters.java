@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.VotingRules.Mode;
 import io.claudeflow.swarm.hivemind.leader.dispatch.StepsByAgent;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
@@ -9,6 +7,8 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.VotingRules.Mode;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Decision.State;
-import io.claudeflow.swarm.hivemind.decision.PollOrder;
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
@@ -14,6 +9,11 @@ import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Decision.State;
+import io.claudeflow.swarm.voting.PollOrder;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.Voter;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

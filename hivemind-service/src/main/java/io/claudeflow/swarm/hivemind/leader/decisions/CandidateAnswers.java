@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
@@ -18,6 +17,7 @@ import io.claudeflow.swarm.hivemind.scheduler.AgentRequirements;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Decision.State;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Decisions;
 import io.claudeflow.swarm.mesh.hivemind.DecisionNews;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Decision.State;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -1,13 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Decision.State;
-import io.claudeflow.swarm.hivemind.decision.DecisionCodes;
-import io.claudeflow.swarm.hivemind.decision.Electorate;
-import io.claudeflow.swarm.hivemind.decision.Voter;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
-import io.claudeflow.swarm.hivemind.decision.VotingRules.Mode;
-import io.claudeflow.swarm.hivemind.decision.VotingRules.VetoBy;
 import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
@@ -28,6 +20,14 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.DecisionNews;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Decision.State;
+import io.claudeflow.swarm.voting.DecisionCodes;
+import io.claudeflow.swarm.voting.Electorate;
+import io.claudeflow.swarm.voting.Voter;
+import io.claudeflow.swarm.voting.VotingRules;
+import io.claudeflow.swarm.voting.VotingRules.Mode;
+import io.claudeflow.swarm.voting.VotingRules.VetoBy;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
@@ -14,6 +12,8 @@ import io.claudeflow.swarm.hivemind.ledger.task.Suspensions;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Voter;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -16,6 +15,7 @@ import io.claudeflow.swarm.mesh.task.v1.Welcome;
 import io.claudeflow.swarm.mesh.task.v1.Work;
 import io.claudeflow.swarm.taskjson.FrameFields;
 import io.claudeflow.swarm.taskjson.SubmittedTask;
+import io.claudeflow.swarm.voting.Decision;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the clients' protocol and the ledger's records. */

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.hivemind.leader.term;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskTotals;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

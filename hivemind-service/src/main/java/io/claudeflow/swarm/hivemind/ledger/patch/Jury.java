@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.Voter;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.Voter;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

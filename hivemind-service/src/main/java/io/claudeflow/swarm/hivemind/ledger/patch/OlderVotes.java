@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.decision.Ballot;
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.voting.Ballot;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.decision.Voter;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.voting.Voter;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.DecisionTransitions;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.util.Comparator;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
@@ -10,6 +8,8 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.DecisionTransitions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

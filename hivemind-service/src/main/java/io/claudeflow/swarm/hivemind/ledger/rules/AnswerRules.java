@@ -1,9 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
@@ -16,6 +12,10 @@ import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.DecisionTransitions;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.Voter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

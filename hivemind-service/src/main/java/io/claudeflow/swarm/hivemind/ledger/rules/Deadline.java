@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.Comparator;
 import java.util.Optional;
 

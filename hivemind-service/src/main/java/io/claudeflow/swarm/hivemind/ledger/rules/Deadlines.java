@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;

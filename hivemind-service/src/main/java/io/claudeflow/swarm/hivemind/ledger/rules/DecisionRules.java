@@ -1,12 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Decision.Outcome;
-import io.claudeflow.swarm.hivemind.decision.Decision.State;
-import io.claudeflow.swarm.hivemind.decision.DecisionCodes;
-import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
-import io.claudeflow.swarm.hivemind.decision.Voter;
-import io.claudeflow.swarm.hivemind.decision.VotingRules.Mode;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Done;
@@ -15,6 +8,13 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult.Refused;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Queen;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.text.EnumNames;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Decision.Outcome;
+import io.claudeflow.swarm.voting.Decision.State;
+import io.claudeflow.swarm.voting.DecisionCodes;
+import io.claudeflow.swarm.voting.DecisionTransitions;
+import io.claudeflow.swarm.voting.Voter;
+import io.claudeflow.swarm.voting.VotingRules.Mode;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
-import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerChange;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
@@ -28,6 +25,9 @@ import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskTransition;
 import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.DecisionTransitions;
+import io.claudeflow.swarm.voting.Voter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

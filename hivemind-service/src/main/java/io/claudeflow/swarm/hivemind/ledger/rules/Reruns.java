@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSteps;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
@@ -13,6 +12,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchVote;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
@@ -20,6 +19,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
+import io.claudeflow.swarm.voting.Decision;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.hivemind.ledger.swarm;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
-import io.claudeflow.swarm.hivemind.decision.Decision.State;
-import io.claudeflow.swarm.hivemind.decision.DecisionTransitions;
-import io.claudeflow.swarm.hivemind.decision.Question;
-import io.claudeflow.swarm.hivemind.decision.Voter;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.hivemind.DecisionState;
+import io.claudeflow.swarm.voting.Decision;
+import io.claudeflow.swarm.voting.Decision.State;
+import io.claudeflow.swarm.voting.DecisionTransitions;
+import io.claudeflow.swarm.voting.Question;
+import io.claudeflow.swarm.voting.Voter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.swarm;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.hivemind.ledger.task;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.voting.Decision;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

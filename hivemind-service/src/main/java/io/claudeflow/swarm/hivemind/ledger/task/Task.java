@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.task;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -13,6 +12,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.TaskTransition;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
+import io.claudeflow.swarm.voting.Decision;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

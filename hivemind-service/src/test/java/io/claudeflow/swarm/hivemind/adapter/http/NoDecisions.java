@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
-import io.claudeflow.swarm.hivemind.decision.Decision;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests;
+import io.claudeflow.swarm.voting.Decision;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
-import io.claudeflow.swarm.hivemind.decision.Voter;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
@@ -25,6 +23,8 @@ import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import io.claudeflow.swarm.voting.Voter;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

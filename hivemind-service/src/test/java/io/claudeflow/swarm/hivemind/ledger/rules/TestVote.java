@@ -3,7 +3,6 @@ package io.claudeflow.swarm.hivemind.ledger.rules;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
-import io.claudeflow.swarm.hivemind.decision.VotingRules;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
@@ -26,6 +25,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workspace;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
+import io.claudeflow.swarm.voting.VotingRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

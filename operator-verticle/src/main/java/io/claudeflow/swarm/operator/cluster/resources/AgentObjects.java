@@ -9,7 +9,7 @@ import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
 import io.claudeflow.swarm.operator.shared.spec.AgentPlan;
 import io.claudeflow.swarm.operator.shared.spec.AgentSpecs;
-import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.spec.LanguageModels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;

@@ -4,10 +4,10 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
 import io.claudeflow.swarm.operator.shared.spec.ResourceRequests;
+import io.claudeflow.swarm.spec.ClusterNames;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 

@@ -4,7 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.NetworkSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import java.util.ArrayList;
 import java.util.List;
 

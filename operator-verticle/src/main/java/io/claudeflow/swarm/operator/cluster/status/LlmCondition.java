@@ -7,7 +7,7 @@ import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.claudeflow.swarm.operator.shared.pod.PodProblem;
-import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.spec.LanguageModels;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;

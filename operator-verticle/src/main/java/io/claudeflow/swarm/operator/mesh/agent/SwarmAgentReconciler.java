@@ -27,7 +27,7 @@ import io.claudeflow.swarm.operator.shared.reference.AgentBinding;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
 import io.claudeflow.swarm.operator.shared.reference.ClusterResolution;
 import io.claudeflow.swarm.operator.shared.retry.RetryDelay;
-import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.spec.LanguageModels;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.operator.mesh.ledger;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
 import io.claudeflow.swarm.operator.shared.reference.ClusterIdentity;
+import io.claudeflow.swarm.spec.ClusterNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;

@@ -12,7 +12,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.operator.mesh.job.JobImage;
 import io.claudeflow.swarm.operator.shared.identity.Images;
-import io.claudeflow.swarm.operator.shared.spec.LanguageModels;
+import io.claudeflow.swarm.spec.LanguageModels;
 import io.claudeflow.swarm.taskjson.TaskContext;
 import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.claudeflow.swarm.taskjson.TaskPlanner;

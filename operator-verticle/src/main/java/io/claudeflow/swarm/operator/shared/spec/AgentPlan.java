@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.operator.shared.spec;
 
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

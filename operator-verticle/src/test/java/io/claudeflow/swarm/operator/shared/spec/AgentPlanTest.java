@@ -2,7 +2,7 @@ package io.claudeflow.swarm.operator.shared.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.operator.shared.identity.ClusterNames;
+import io.claudeflow.swarm.spec.ClusterNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,5 +1,0 @@
-/** Compares votes with a second, independent count and with results of other software. */
-@NullMarked
-package io.claudeflow.swarm.hivemind.decision;
-
-import org.jspecify.annotations.NullMarked;
