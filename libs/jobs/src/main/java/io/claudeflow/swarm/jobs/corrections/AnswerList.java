@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** All elements at one path of an answer. If the list is inside another one, a correction looks only in the outer element that it was made in. */
+/** All elements at one path of an answer. If the list is inside another list, a correction searches only the outer element in which it was made. */
 final class AnswerList {
     private final String list;
     private final Map<String, JsonNode> uncorrected;
@@ -22,7 +22,7 @@ final class AnswerList {
 
     /**
      * @param list the pointer of the elements, with a star in place of each index
-     * @param uncorrected the elements that have been corrected already, as they were before that, by their pointers
+     * @param uncorrected the original forms of the elements that have been corrected already, by their pointers
      */
     AnswerList(JsonNode answer, String list, Map<String, JsonNode> uncorrected) {
         this.list = list;
@@ -72,12 +72,12 @@ final class AnswerList {
         return exists;
     }
 
-    /** Describes the element so that these values find it again. */
+    /** Describes the element so that a correction with these values can find it in another answer. */
     Correction.Element describe(String pointer, SortedMap<String, Correction.Value> values) {
         return Objects.requireNonNull(byElement.get(pointer)).describe(pointer, values);
     }
 
-    /** Returns the corrections that have found their elements, by the pointers of those. */
+    /** Returns the corrections that match an element, by the pointer of that element. */
     Map<String, Correction> match(List<Correction> corrections) {
         var homes = new HashMap<Map<String, String>, Optional<ElementList>>();
         var groups = new LinkedHashMap<ElementList, List<Correction>>();
@@ -90,7 +90,7 @@ final class AnswerList {
         return matched;
     }
 
-    /** The list in the equal outer element, or else in the only one that differs in one value at most. */
+    /** Returns the list in the equal outer element, or else in the only outer element that differs in at most one value. */
     private Optional<ElementList> home(Map<String, String> outer) {
         var home = byOuter.get(outer);
         for (int allowed = 0; home == null && allowed <= 1; allowed++) {

@@ -54,7 +54,7 @@ public final class Answers {
         return new String(Json.bytes(value), StandardCharsets.UTF_8);
     }
 
-    /** The beginning of its JSON, for a message. */
+    /** Returns the beginning of a value's JSON, for a message. */
     public static String brief(JsonNode value) {
         var text = text(value);
         return text.codePointCount(0, text.length()) <= BRIEF_CHARS
@@ -78,7 +78,7 @@ public final class Answers {
                 : canonical(one).equals(canonical(other));
     }
 
-    /** A text that is equal for the same values. */
+    /** Returns a text that is equal for two values exactly if they are the {@link #same}. */
     static String canonical(JsonNode value) {
         return switch (value.getNodeType()) {
             case NUMBER -> value.decimalValue().stripTrailingZeros().toString();
@@ -93,7 +93,7 @@ public final class Answers {
         return pointer + "/" + field.replace("~", "~0").replace("/", "~1");
     }
 
-    /** The index after the step of a pointer that begins at that index. */
+    /** Returns the index at which the step of a pointer ends that begins at the index {@code from}. */
     static int endOfStep(String pointer, int from) {
         int slash = pointer.indexOf('/', from + 1);
         return slash < 0 ? pointer.length() : slash;

@@ -16,8 +16,9 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * The edits that a workbook has for one content. The workbook may be older than the answer, and may have rows of items that the task lacks. So its
- * elements are looked for as those of stored corrections are, and an edit that finds no place is stored as it is.
+ * The edits that a workbook has for one content. The workbook may be older than the answer, and may have rows of items that the task lacks. Therefore
+ * the elements of the edits are searched in the same way as the elements of stored corrections, and an edit whose element is not found is stored
+ * unchanged.
  */
 public final class CellEdits {
     private final Instant now;
@@ -25,7 +26,7 @@ public final class CellEdits {
     private List<Correction> open;
     private List<Correction> withdrawn;
 
-    /** @param edits all have the same content */
+    /** @param edits the edits, which all have the same content */
     public CellEdits(List<CellEdit> edits, Instant now, Tally tally) {
         this.now = now;
         this.tally = tally;
@@ -61,7 +62,7 @@ public final class CellEdits {
         return new Correction(edit.content(), edit.item(), element, values, !edit.changed(), Set.of(edit.item()), "");
     }
 
-    /** Makes the edits that have a place in this answer. */
+    /** Applies the edits whose values this answer has. */
     public void addTo(Revision revision) {
         withdrawn = place(withdrawn, revision, (element, row) -> {
             row.values().keySet().forEach(relative -> revision.withdraw(element + relative));
@@ -70,7 +71,10 @@ public final class CellEdits {
         open = place(open, revision, (element, row) -> addTo(revision, element, row));
     }
 
-    /** Gives each row that has an element to the action, with the pointer of that. Returns the other rows, and what the action has left. */
+    /**
+     * Calls the action for each row whose element is found, with the pointer of that element. Returns the rows whose elements are not found, and the
+     * values that the action could not apply.
+     */
     private static List<Correction> place(List<Correction> edits, Revision revision,
             BiFunction<String, Correction, Correction> action) {
         var byList = new TreeMap<String, List<Correction>>();
@@ -107,13 +111,16 @@ public final class CellEdits {
         return row.with(left, row.confirmed());
     }
 
-    /** The person has confirmed an earlier answer. That wins over the model, but not over a correction that they have made elsewhere. */
+    /**
+     * Whether the person has confirmed a value that the model no longer gives. The confirmed value then overrides the model's value, unless a correction
+     * covers it already.
+     */
     private static boolean isOutdated(Revision revision, String pointer, JsonNode confirmed) {
         return !confirmed.isContainerNode() && !revision.answer().covers(pointer)
                 && !Answers.same(confirmed, revision.answer().json().at(pointer));
     }
 
-    /** Returns the corrections of the content with the edits that no answer had a place for. */
+    /** Returns the corrections of the content, together with the edits that could not be applied to any answer. */
     public List<Correction> addRestTo(List<Correction> present, Fields fields) {
         var all = new LinkedHashMap<String, Correction>();
         present.forEach(correction -> all.merge(correction.element().key(), correction, Correction::merge));

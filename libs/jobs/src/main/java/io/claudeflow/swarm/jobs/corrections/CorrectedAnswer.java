@@ -32,7 +32,7 @@ public final class CorrectedAnswer {
         }
     }
 
-    /** @param model an object or an array, which stays as it is */
+    /** @param model the model's answer, which is an object or an array. It is not changed */
     public CorrectedAnswer(JsonNode model, List<Correction> corrections, Fields fields) {
         this.fields = fields;
         answer = model.deepCopy();
@@ -84,7 +84,7 @@ public final class CorrectedAnswer {
         });
     }
 
-    /** Returns false if the answer has another value where an object would have to be. */
+    /** Sets a value. Returns false if the pointer passes through a value that is no object. */
     private boolean put(String pointer, JsonNode value) {
         if (pointer.isEmpty()) {
             answer = value;
@@ -111,7 +111,7 @@ public final class CorrectedAnswer {
         return lists.computeIfAbsent(list, _ -> new AnswerList(answer, list, uncorrected));
     }
 
-    /** The corrections that have found their place, by the pointer of their element. */
+    /** Returns the corrections that were applied, by the pointer of their element. */
     Map<String, Correction> placed() {
         return placed;
     }
@@ -130,7 +130,7 @@ public final class CorrectedAnswer {
         return lost;
     }
 
-    /** Counts the corrected values for whose field the answer has no place. */
+    /** Counts the corrected values of fields that the task has not asked for. */
     public long unasked() {
         return unasked;
     }

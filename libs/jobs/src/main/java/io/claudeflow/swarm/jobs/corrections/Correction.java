@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  *
  * @param content the SHA-256 of the item's file, row or text
  * @param item the name that the item had, which only serves messages
- * @param values by their JSON pointers, from the element on
+ * @param values the values by their JSON pointers, which are relative to the element
  * @param confirmed whether the person has confirmed a row, and not only corrected values in it
  * @param copies the names of the duplicate files in whose rows the person has confirmed it
- * @param fingerprint finds documents that are similar to this one; empty: none of its values has a place
+ * @param fingerprint finds documents that are similar to this one; empty if none of the values was found in the document
  */
 public record Correction(String content, String item, Element element, SortedMap<String, Value> values,
         boolean confirmed, Set<String> copies, String fingerprint) {
@@ -37,21 +37,21 @@ public record Correction(String content, String item, Element element, SortedMap
 
     /**
      * @param was what the model gave; a missing node if that is not known
-     * @param changed false: the person has confirmed the model's value
-     * @param place where the value stands in its document; empty: it teaches nothing
+     * @param changed false if the person has confirmed the model's value
+     * @param place where the value stands in its document; empty if that is not known, so that nothing is learned from the value
      */
     public record Value(JsonNode value, JsonNode was, boolean changed, Instant time, String place) {}
 
     /**
-     * Recognizes an element in another answer.
+     * Describes an element so that it can be recognized in another answer.
      *
      * @param list the JSON pointer of the list's elements, with a star in place of each index; empty for the fields outside lists
      * @param outer the elements that contain the list, the outermost first, and in the same form
      * @param json the element as the model gave it, without the lists in it
-     * @param occurrence which of the equal elements it was, from 0
-     * @param copies how many equal elements there were; 0: that is not known
-     * @param lookalikes a digest of each other element that differed only in the person's values, so that it is not mistaken for this one
-     * @param exactOnly there were too many of those to remember
+     * @param occurrence the element's index among the equal elements
+     * @param copies how many equal elements there were; 0 if that is not known
+     * @param lookalikes a digest of each other element that differed only in the person's values, so that such an element is not mistaken for this one
+     * @param exactOnly whether there were too many lookalikes to remember, so that only an equal element matches
      */
     public record Element(String list, List<JsonNode> outer, JsonNode json, int occurrence, int copies,
             List<String> lookalikes,
@@ -69,12 +69,12 @@ public record Correction(String content, String item, Element element, SortedMap
         return word.matches(ID_PREFIX + "[0-9a-f]{" + ID_DIGITS + "}");
     }
 
-    /** Names one corrected value. */
+    /** Returns the ID of one corrected value. */
     public String id(String pointer) {
         return ID_PREFIX + Sha256.hex(content + "\n" + element.key() + "\n" + pointer).substring(0, ID_DIGITS);
     }
 
-    /** Names the confirmation, with the values that were left as they were. */
+    /** Returns the ID of the confirmation, which includes the values that the person has left unchanged. */
     public String confirmationId() {
         return id("confirmed");
     }
@@ -84,7 +84,7 @@ public record Correction(String content, String item, Element element, SortedMap
         return CheckWarning.name(element.list() + pointer).replaceAll("(^|\\.)\\*(?=\\.|$)", "[]");
     }
 
-    /** When its last value was corrected or confirmed; the epoch if it has none. */
+    /** Returns when the last value was corrected or confirmed; the epoch if the correction has no value. */
     public Instant time() {
         return values.values().stream().map(Value::time).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     }
@@ -93,13 +93,16 @@ public record Correction(String content, String item, Element element, SortedMap
         return new Correction(content, item, element, others, isConfirmed, copies, fingerprint);
     }
 
-    /** A confirmation in the row of the first file accepts no duplicate, even if a later run has that file as one. */
+    /**
+     * Removes a file from the confirmed duplicates. A confirmation in the row of the original does not accept a duplicate, even if that file is a
+     * duplicate in a later run.
+     */
     public Correction withoutCopy(String first) {
         return new Correction(content, item, element, values, confirmed,
                 copies.stream().filter(name -> !name.equals(first)).collect(Collectors.toSet()), fingerprint);
     }
 
-    /** Names each of its values, and its confirmation, among those of its content. */
+    /** Returns an ID for each value and for the confirmation. The IDs are unique among the corrections of one content. */
     Stream<String> parts() {
         var key = element.key() + "\n";
         return Stream.concat(values.keySet().stream(), confirmed ? Stream.of("confirmed") : Stream.empty())

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A correction as it is stored: its content, its fingerprint and a JSON object, with tabs between them. A table needs the first two of every
- * correction, and parses the rest of only a few. This is a stored format.
+ * A correction as it is stored: its content, its fingerprint and a JSON object, with tabs between them. A table needs the content and the fingerprint of
+ * every correction, but parses the JSON of only a few. This is a stored format.
  */
 record CorrectionLine(String text) {
     static final int CONTENT_CHARS = 64;
@@ -48,7 +48,10 @@ record CorrectionLine(String text) {
                 + "\t" + Answers.text(json));
     }
 
-    /** Records that something of this content was retracted, so that a workbook can tell that from a memory that has lost it. */
+    /**
+     * Returns a line which records that a correction of this content was retracted. With it, the update of a workbook can tell a retraction from a
+     * memory that has lost the correction.
+     */
     static CorrectionLine retraction(String content) {
         return new CorrectionLine(content + RETRACTION);
     }
@@ -69,7 +72,10 @@ record CorrectionLine(String text) {
         return text.substring(CONTENT_CHARS + 1, jsonStart() - 1);
     }
 
-    /** False: it has no value with this JSON pointer. In a line with an escape, the pointer may be spelled in another way. */
+    /**
+     * Returns false only if the correction certainly has no value with this JSON pointer. In a line with an escape, the pointer may be spelled in
+     * another way.
+     */
     boolean mayHave(String pointer) {
         return text.indexOf(pointer, jsonStart()) >= 0 || text.indexOf('\\') >= 0;
     }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public final class CorrectionStore {
     /** The first line of each page. */
     private static final String HEADER = "corrections 1\n";
-    /** A page with so many bytes takes no further items. The rest of its room is for the changes of those that it has. */
+    /** A page with this many bytes takes no further items. Its remaining room is for changes to the items that it has. */
     private static final int FULL_BYTES = 512 << 10;
     private static final int MAX_LINE_BYTES = 480 << 10;
     private static final int ATTEMPTS = 30;
@@ -37,7 +37,7 @@ public final class CorrectionStore {
 
     private final Pages pages;
 
-    /** Decides on a change. It is asked again if somebody else has written meanwhile. */
+    /** Decides on a change. The plan is called again if somebody else has written meanwhile. */
     public interface Plan {
         /** Returns all corrections that each changed content is to have. */
         Map<String, List<Correction>> of(Corrections present) throws InterruptedException;
@@ -74,12 +74,12 @@ public final class CorrectionStore {
         this.pages = pages;
     }
 
-    /** Changes with every write. It takes one request. */
+    /** Returns a text that changes with every write. It takes one request. */
     public String version() throws InterruptedException {
         return pages.list().stream().map(Pages.Version::tag).collect(Collectors.joining(","));
     }
 
-    /** Takes one request if the person has no corrections. */
+    /** Reads all corrections. That takes one request if the person has none. */
     public Corrections read() throws InterruptedException {
         var lines = new ArrayList<CorrectionLine>();
         for (var page : pages.read(pages.list().stream().filter(Pages.Version::trusted).toList())) {
@@ -88,7 +88,7 @@ public final class CorrectionStore {
         return new Corrections(lines);
     }
 
-    /** If it throws, a part of the change may have been stored, and no earlier correction is lost. */
+    /** Stores a change. If this method throws, a part of the change may have been stored, but no earlier correction is lost. */
     public void change(Plan plan) throws InterruptedException {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             if (tryChange(plan)) {
@@ -110,7 +110,7 @@ public final class CorrectionStore {
                 .collect(Collectors.groupingBy(Correction::content));
     }
 
-    /** Adds corrections of another store. Where both have a value, the later one wins. */
+    /** Adds the corrections of another store. Where both stores have a value, the later value wins. */
     public void add(Map<String, List<Correction>> others) throws InterruptedException {
         change(present -> {
             var changes = new HashMap<String, List<Correction>>();
@@ -124,7 +124,7 @@ public final class CorrectionStore {
         });
     }
 
-    /** Removes the values and confirmations with these ids, and what they have taught. Returns the ids that it has found. */
+    /** Removes the values and confirmations with these IDs, and what was learned from them. Returns the IDs that were found. */
     public Set<String> retract(Set<String> ids) throws InterruptedException {
         var found = new HashSet<String>();
         change(present -> {
@@ -169,7 +169,7 @@ public final class CorrectionStore {
         var changes = plan.of(new Corrections(all.stream().flatMap(page -> page.lines.stream()).toList()));
         var layout = new Layout(all, listed.isEmpty() ? 0 : listed.getLast().number() + 1);
         changes.forEach((content, corrections) -> layout.replace(homes.getOrDefault(content, Map.of()), corrections));
-        // A line only moves to the last pages, and is written there before it leaves its old one.
+        // A line only moves towards the last page. Writing the pages in reverse order stores it on its new page before it leaves its old page.
         for (var page : all.reversed()) {
             if (page.changed && !pages.write(page.version, page.lines.stream()
                     .map(line -> line.text() + "\n")
@@ -203,7 +203,7 @@ public final class CorrectionStore {
                     var home = homes.getFirst();
                     homes.forEach(page -> page.remove(line));
                     vacated.put(earlier.element().key(), home);
-                    // It is shorter than the line whose place it takes.
+                    // A retraction is shorter than the line that it replaces, so it fits on the same page.
                     var retraction = CorrectionLine.retraction(line.content());
                     if (!old.containsKey(retraction) && !earlier.parts().allMatch(remaining::contains)) {
                         home.add(retraction);

@@ -47,13 +47,13 @@ public final class Corrections {
         return byContent.getOrDefault(content, List.of()).stream().anyMatch(CorrectionLine::isRetraction);
     }
 
-    /** The documents whose values have places. */
-    public List<Taught> taught() {
-        var taught = new ArrayList<Taught>();
+    /** Returns the documents for which the places of confirmed values are known. */
+    public List<StoredLesson> taught() {
+        var taught = new ArrayList<StoredLesson>();
         for (var lines : byContent.values()) {
             for (var line : lines) {
                 if (line.hasFingerprint()) {
-                    taught.add(new Taught(line));
+                    taught.add(new StoredLesson(line));
                     break;
                 }
             }

@@ -5,7 +5,7 @@ import io.claudeflow.swarm.tables.table.JsonCells;
 import io.claudeflow.swarm.tables.table.OutputTable;
 import java.util.List;
 
-/** What a person does to a value of a table. It covers all values inside that one. */
+/** What a person does to a value of a table. An edit of an object or a list applies to all values inside it. */
 public sealed interface Edit {
     /** The item's position among the runs of its task, from 0. */
     int run();
@@ -17,7 +17,7 @@ public sealed interface Edit {
 
     record Confirm(int run, String pointer) implements Edit {}
 
-    /** Gives the value back to the model. */
+    /** Retracts the correction or the confirmation, so that the model's value applies again. */
     record Undo(int run, String pointer) implements Edit {}
 
     static Edit set(int run, String pointer, JsonCells.Cell value) {

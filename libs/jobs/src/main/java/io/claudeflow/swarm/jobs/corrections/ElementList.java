@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The elements of one list of an answer, among which a correction finds its own. That is the equal element, or else the only one that has the same
- * other values. If that is not certain, it finds none, because a correction in the wrong row is worse than one that is reported as lost.
+ * The elements of one list of an answer, among which a correction searches for the element that it belongs to. That is the equal element, or else the
+ * only element whose other values are the same. An uncertain match counts as no match, because a correction in the wrong row is worse than a correction
+ * that is reported as lost.
  */
 final class ElementList {
     private static final int MAX_LOOKALIKES = 20;
@@ -52,7 +53,7 @@ final class ElementList {
         return flat;
     }
 
-    /** Describes the element so that these values find it again. */
+    /** Describes the element so that a correction with these values can find it in another answer. */
     Correction.Element describe(String pointer, SortedMap<String, Correction.Value> values) {
         var row = Objects.requireNonNull(rows.get(pointer));
         var equal = having(row.flat(), row.flat().keySet());
@@ -76,7 +77,7 @@ final class ElementList {
                 tooMany);
     }
 
-    /** Returns the corrections that have found their elements, by the pointers of those. */
+    /** Returns the corrections that match an element, by the pointer of that element. */
     Map<String, Correction> match(List<Correction> corrections) {
         var matched = new LinkedHashMap<String, Correction>();
         var open = new ArrayList<Correction>();
@@ -95,7 +96,7 @@ final class ElementList {
 
     private Optional<Row> unchanged(Correction.Element element) {
         var flat = flat(element.json());
-        // A workbook knows no copies, and leaves the empty fields out.
+        // An element that comes from a workbook has no number of copies, and lacks its empty fields.
         var equal = element.copies() == 0 ? having(flat, fields) : List.<Row>of();
         if (equal.isEmpty()) {
             equal = having(flat, common(flat.keySet()));
@@ -122,7 +123,8 @@ final class ElementList {
             }
             var known = new ArrayList<>(element.lookalikes());
             var candidates = new ArrayList<Row>();
-            // An element that belongs to another correction is certainly not this one, so it uses up its digest first.
+            // An element that another correction has matched cannot be the element of this correction, so such elements are counted against the
+            // lookalikes first.
             group.stream()
                     .filter(row -> exact.contains(row.pointer()))
                     .forEach(row -> known.remove(digest(row, flat.keySet())));
@@ -140,7 +142,7 @@ final class ElementList {
         return Optional.empty();
     }
 
-    /** If a different lookalike has gone too, the candidate may be that one with a new value. */
+    /** Whether a candidate could be a lookalike whose value has changed. That is possible if one of the lookalikes is missing too. */
     private static boolean mayBeAnother(Correction.Element element, List<Row> candidates, List<Row> group) {
         var flat = flat(element.json());
         var own = digest(new Row(0, "", element.json(), flat), flat.keySet());
@@ -149,7 +151,10 @@ final class ElementList {
         return gone.stream().anyMatch(digest -> !digest.equals(own));
     }
 
-    /** The sets of fields that identify the element: all but the corrected ones, and then also without each confirmed one. */
+    /**
+     * Returns the sets of fields that identify the element. The first set has all fields except the corrected ones, and each further set also lacks one
+     * confirmed field.
+     */
     private List<List<String>> otherFields(SortedMap<String, String> flat, SortedMap<String, Correction.Value> values) {
         var others = new ArrayList<>(common(flat.keySet()));
         values.forEach(
@@ -165,7 +170,7 @@ final class ElementList {
         return sets;
     }
 
-    /** A later command may ask for other fields. */
+    /** Returns the fields that both the stored element and this list have, because a later command may ask for other fields. */
     private List<String> common(Set<String> stored) {
         return stored.stream().filter(fields::contains).toList();
     }

@@ -11,7 +11,10 @@ public final class FieldName {
 
     private FieldName() {}
 
-    /** Returns its JSON pointer. The fields of the answer decide whether a full stop is part of a name. A pointer stays as it is. */
+    /**
+     * Returns the JSON pointer for a name. The fields of the answer decide whether a full stop is part of a field's name. A name that is a pointer
+     * already is returned unchanged.
+     */
     public static String pointer(String name, JsonNode answer) {
         if (name.startsWith("/") && !answer.has(name)) {
             return name;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Stores what a {@link Teacher} has found with the values that teach it. */
+/** Adds the places that a {@link Teacher} has found to the corrected and confirmed values, with which they are stored. */
 public final class Lessons {
     private Lessons() {}
 

@@ -50,7 +50,7 @@ record MemoryPages(MemoryClient memory, String folder) implements Pages {
     public boolean write(Version page, String text) throws InterruptedException {
         boolean isNew = page.tag().isEmpty();
         try {
-            // A gateway of release 0.5.0 does not reserve the namespace, but hides an entry that is shared with nobody.
+            // The entry is shared with nobody and never expires.
             var _ = memory.put(key(page), text.getBytes(StandardCharsets.UTF_8),
                     Map.of("Content-Type", "text/plain; charset=utf-8", "Swarm-Shared-With", "-", "Swarm-Ttl", "0",
                             isNew ? "If-None-Match" : "If-Match", isNew ? "*" : "\"" + page.tag() + "\""));

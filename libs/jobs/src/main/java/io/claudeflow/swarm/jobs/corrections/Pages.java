@@ -5,8 +5,8 @@ import java.util.List;
 /** The numbered entries with the corrections of one person. */
 interface Pages {
     /**
-     * @param tag changes with every write; empty: the page does not exist yet
-     * @param trusted whether a person has created the entry. A gateway of release 0.5.0 lets an agent create one too
+     * @param tag changes with every write; empty if the page does not exist yet
+     * @param trusted whether a person has created the entry. A memory may still hold an entry that an agent has created under release 0.5.0
      */
     record Version(int number, String tag, boolean trusted) {
         static Version ofNew(int number) {
@@ -14,10 +14,10 @@ interface Pages {
         }
     }
 
-    /** In the order of their numbers. */
+    /** Returns the versions of all pages, in the order of their numbers. */
     List<Version> list() throws InterruptedException;
 
-    /** A page may be newer than its version, and a write with that version then fails. */
+    /** Returns the texts of the pages. A text may be newer than the given version, and a write with that version then fails. */
     List<String> read(List<Version> pages) throws InterruptedException;
 
     /** Returns false, and writes nothing, if the page no longer has this version. */

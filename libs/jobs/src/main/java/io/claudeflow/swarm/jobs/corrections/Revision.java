@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Turns the edits of one answer into the corrections of its item's content. It has no side effects but those on its {@link Tally}. */
+/** Turns the edits of one answer into the corrections of its item's content. Its only side effect is to update its {@link Tally}. */
 public final class Revision {
     private final Subject subject;
     private final Instant now;
@@ -30,8 +30,8 @@ public final class Revision {
     public record Subject(String content, String item, JsonNode model, Fields fields) {}
 
     /**
-     * @param row the pointer of the innermost element that has the value; empty: it is in no list
-     * @param list the same with stars
+     * @param row the pointer of the innermost element that has the value; empty if the value is in no list
+     * @param list the same pointer with a star in place of each index
      */
     private record Address(String row, String list, String relative) {}
 
@@ -59,7 +59,7 @@ public final class Revision {
         add(edit, Set.of(subject.item()));
     }
 
-    /** @param items those in whose rows the person has confirmed the value */
+    /** @param items the items in whose rows the person has confirmed the value */
     void confirm(String pointer, Set<String> items) {
         add(new Edit.Confirm(0, pointer), items);
     }
@@ -84,7 +84,7 @@ public final class Revision {
         }
     }
 
-    /** Like a correction, except that the model's value takes an earlier correction back, unless its row is confirmed. */
+    /** Corrects a value. If the typed value is the model's value, an earlier correction is retracted instead, unless the row is confirmed. */
     void retype(String pointer, JsonNode typed) {
         var address = address(pointer);
         var old = answer.applied().get(pointer);
@@ -110,14 +110,14 @@ public final class Revision {
         });
     }
 
-    /** Whether the answer has this value, or a place for it. */
+    /** Whether the answer has this value, or the task has asked for it. */
     boolean has(String pointer) {
         var address = address(pointer);
         return !answer.json().at(pointer).isMissingNode() || !answer.json().at(address.row()).isMissingNode()
                 && subject.fields().has(address.list() + address.relative());
     }
 
-    /** Returns all corrections of the content, also those that this answer has no place for. */
+    /** Returns all corrections of the content, including the corrections that do not apply to this answer. */
     public List<Correction> corrections() {
         var replaced = Collections.newSetFromMap(new IdentityHashMap<Correction, Boolean>());
         var revised = new ArrayList<Correction>();

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 
-/** Finds out what confirmed values teach about similar documents. That is stored with the values, and is retracted with them. */
+/**
+ * Finds where confirmed values stand in their documents, so that similar documents can be checked. The places are stored with the values, and are
+ * retracted with them.
+ */
 public interface Teacher {
     Teacher NONE = _ -> Map.of();
 
@@ -15,11 +18,11 @@ public interface Teacher {
     record Document(JsonNode run, String content, Map<String, JsonNode> values) {}
 
     /**
-     * @param fingerprint one short line without tabs, because each table reads those of all documents
-     * @param places by the JSON pointers of the values that have one
+     * @param fingerprint one short line without tabs. It is short because each table reads the fingerprints of all documents
+     * @param places where the values stand in the document, by their JSON pointers
      */
     record Lesson(String fingerprint, Map<String, String> places) {}
 
-    /** Returns the lessons by content. A document without one keeps the places of its unchanged values. */
+    /** Returns the lessons by content. A document without a new lesson keeps the places of its unchanged values. */
     Map<String, Lesson> teach(List<Document> documents) throws InterruptedException;
 }

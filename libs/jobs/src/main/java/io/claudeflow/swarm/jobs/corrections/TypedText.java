@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads what a person has typed. Each method returns nothing if the text has no such meaning, or two. */
+/** Reads what a person has typed. Each method returns nothing if the text is no such value, or if it is ambiguous. */
 public final class TypedText {
     private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9]\\d*+)(\\.\\d++)?([eE][-+]?\\d{1,3})?");
     /** 1,234 is more than a thousand in London, and less than two in Berlin. */

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A workbook of the swarm, which is read once and written once. Its methods throw {@link NotUpdatableException}. */
 public final class Book implements Closeable {
-    /** Those for warnings, confirmations and keys. */
+    /** The number of columns that the swarm adds to a sheet: for warnings, for confirmations and for row keys. */
     private static final int OWN_COLUMNS = 3;
-    private static final Set<Tally.Event> TO_CHECK = Set.of(Tally.Event.OUTDATED, Tally.Event.FAILED,
-            Tally.Event.DIFFERS, Tally.Event.OMITTED, Tally.Event.REPEATED);
+    private static final Set<UpdateEvents.Event> TO_CHECK = Set.of(UpdateEvents.Event.OUTDATED, UpdateEvents.Event.FAILED,
+            UpdateEvents.Event.DIFFERS, UpdateEvents.Event.OMITTED, UpdateEvents.Event.REPEATED);
 
     private final XlsxFile file;
     private final Written written;
-    /** By their tabs. A sheet that a person has deleted is absent. */
+    /** The sheets by their {@linkplain Draft#tab tabs}. A sheet that a person has deleted is absent. */
     private final Map<String, FoundSheet> found = new LinkedHashMap<>();
     private final Map<String, Written.Sheet> updated = new LinkedHashMap<>();
     private final List<String> notices = new ArrayList<>();
@@ -40,19 +40,19 @@ public final class Book implements Closeable {
     private StoreState store = StoreState.COMPLETE;
 
     /**
-     * What an update has to tell.
+     * The messages of an update.
      *
-     * @param loss what the earlier file has and the new one lacks, as a reason for a copy; null: nothing
-     * @param toCheck whether the update has marked rows to check, beside those of the drafts
+     * @param loss what the earlier file has and the new file lacks, which is a reason to keep a copy; null if nothing is lost
+     * @param toCheck whether the update has marked rows to check, in addition to the rows that the drafts mark
      */
     public record Report(List<String> notices, List<String> warnings, @Nullable String loss, boolean toCheck) {}
 
     /**
-     * A cell of an answer that a person has changed or confirmed, and about which the swarm does not know yet.
+     * A cell of an answer that a person has changed or confirmed, and that is not stored as a correction yet.
      *
-     * @param value of a date, its text in ISO 8601
-     * @param withdrawn the person has removed the x from its row
-     * @param place its sheet and its address, for messages
+     * @param value the cell's value; a date is a text in ISO 8601
+     * @param withdrawn whether the person has removed the x that confirmed the cell's row
+     * @param place the cell's sheet and address, for messages
      */
     public record Edit(String item, Subject subject, String path, Value value, boolean changed, boolean withdrawn,
             String place) {}
@@ -67,7 +67,7 @@ public final class Book implements Closeable {
         return new Book(XlsxFile.blank(), new Written(List.of()));
     }
 
-    /** @param heap how many bytes its content may take */
+    /** @param heap how many bytes of the heap the workbook may take */
     public static Book open(Path path, long heap) throws IOException {
         var file = XlsxFile.open(path, heap);
         try {
@@ -84,7 +84,7 @@ public final class Book implements Closeable {
 
     public List<Edit> edits(Consumer<String> doubts) {
         var edits = new ArrayList<Edit>();
-        // Rows can show the same value, which stays confirmed as long as one of them is.
+        // Several rows can show the same value. The value stays confirmed as long as one of these rows is confirmed.
         var inQuestion = found.values()
                 .stream()
                 .flatMap(sheet -> IntStream.range(0, sheet.written().rows().size())
@@ -92,12 +92,12 @@ public final class Book implements Closeable {
                         .mapToObj(at -> sheet.written().rows().get(at).subject().content()))
                 .collect(Collectors.toSet());
         for (var sheet : found.values()) {
-            var unclear = new Tally();
+            var unclear = new UpdateEvents();
             for (int at = 0; sheet.written().takesEdits() && at < sheet.written().rows().size(); at++) {
                 if (sheet.rowPlace(at) >= 0 && sheet.written().rows().get(at).answered()) {
                     addEdits(sheet, at, inQuestion.contains(sheet.written().rows().get(at).subject().content()), edits);
                     if (!sheet.confirmation(at).isEmpty() && !sheet.isConfirmed(at)) {
-                        unclear.add(Tally.Event.UNCLEAR, "row " + (sheet.rowPlace(at) + 1));
+                        unclear.add(UpdateEvents.Event.UNCLEAR, "row " + (sheet.rowPlace(at) + 1));
                     }
                 }
             }
@@ -122,8 +122,8 @@ public final class Book implements Closeable {
             boolean offered = changed
                     || (confirms || withdraws) && (typed == null || typed.state() == Written.State.STORED)
                             && place >= 0 && own.isConfirmable() && !sheet.written().removed().contains(own.id());
-            // An error, a formula without a result, a cut text and the rest of merged cells are no values.
-            if (offered && value.kind() != Value.Kind.ERROR && value.text().length() < Canvas.MAX_CELL_CHARS - 1
+            // An error, a formula without a result, a shortened text and the covered part of merged cells do not count as values.
+            if (offered && value.kind() != Value.Kind.ERROR && value.text().length() < CellWriter.MAX_CELL_CHARS - 1
                     && !(value.isEmpty() && (cells.hasFormula(place) || sheet.grid().isMerged(index, place)))) {
                 edits.add(new Edit(item, row.subject(), own.path(), dated(value, cells.style(place)),
                         changed, withdraws && !changed, sheet.grid().name() + "!" + Grid.address(index, place)));
@@ -131,7 +131,7 @@ public final class Book implements Closeable {
         }
     }
 
-    /** Returns what the rows with these contents show of their answers, as edits that change nothing. */
+    /** Returns the values of the answers in the rows with these contents, as edits that change nothing. */
     public List<Edit> shown(Set<String> contents) {
         var cells = new ArrayList<Edit>();
         for (var sheet : found.values()) {
@@ -178,7 +178,7 @@ public final class Book implements Closeable {
                     "Excel takes at most 1,048,575 rows and 16,384 columns, so this table needs a .csv or .jsonl file");
         }
         requireSameRows(drafts.getFirst());
-        var owners = new Owners(written, drafts.getFirst(), store);
+        var owners = new ItemNumbers(written, drafts.getFirst(), store);
         var sources = new ArrayList<Draft>();
         for (var draft : drafts) {
             var tab = SourcesSheet.tab(draft, updated.isEmpty());
@@ -197,9 +197,9 @@ public final class Book implements Closeable {
         sources.forEach(draft -> update(draft, owners, ""));
         found.forEach((tab, sheet) -> {
             if (updated.putIfAbsent(tab, sheet.written()) == null) {
-                var tally = new Tally();
-                tally.add(Tally.Event.OLD_SHEET, "");
-                warnings.addAll(tally.sentences(sheet.grid().name(), true));
+                var events = new UpdateEvents();
+                events.add(UpdateEvents.Event.OLD_SHEET, "");
+                warnings.addAll(events.sentences(sheet.grid().name(), true));
             }
         });
         WrittenSheet.write(new Written(List.copyOf(updated.values())), file);
@@ -208,7 +208,7 @@ public final class Book implements Closeable {
                 file.isSignedOrTracked() ? "its signature or its tracked changes no longer fit" : loss, toCheck);
     }
 
-    /** One row for each item and one for each element cannot be merged. */
+    /** Refuses to merge a sheet that has a row for each item with a draft that has a row for each element of a list, and the reverse. */
     private void requireSameRows(Draft draft) {
         for (var first : written.sheets().stream().limit(1).toList()) {
             var before = first.list();
@@ -231,29 +231,29 @@ public final class Book implements Closeable {
         });
     }
 
-    /** Whether the list is not just empty or absent, but is the JSON of one column. */
+    /** Whether one of the columns shows the whole list as JSON. That is not the case if the list is only empty or absent. */
     private static boolean hasWhole(List<Column> columns, String list) {
         return !list.isEmpty()
                 && columns.stream().anyMatch(column -> column.nested() && list.startsWith(column.path() + "/"));
     }
 
-    private void update(Draft draft, Owners owners, String headerNote) {
-        var tally = new Tally();
+    private void update(Draft draft, ItemNumbers owners, String headerNote) {
+        var events = new UpdateEvents();
         var sheet = found.get(draft.tab());
         if (sheet == null) {
             sheet = FoundSheet.added(file, draft);
             if (!written.sheets().isEmpty()) {
-                tally.add(Tally.Event.NEW_SHEET, "");
+                events.add(UpdateEvents.Event.NEW_SHEET, "");
             }
         }
-        var update = new SheetUpdate(file, sheet, draft, owners, tally, store);
+        var update = new SheetUpdate(file, sheet, draft, owners, events, store);
         updated.put(draft.tab(), update.apply(headerNote));
         if (draft.takesEdits()) {
-            notices.addAll(tally.sentences(sheet.grid().name(), false));
-            warnings.addAll(tally.sentences(sheet.grid().name(), true));
+            notices.addAll(events.sentences(sheet.grid().name(), false));
+            warnings.addAll(events.sentences(sheet.grid().name(), true));
         }
-        toCheck |= draft.takesEdits() && TO_CHECK.stream().anyMatch(tally::has);
-        if (tally.has(Tally.Event.REVERTED)) {
+        toCheck |= draft.takesEdits() && TO_CHECK.stream().anyMatch(events::has);
+        if (events.has(UpdateEvents.Event.REVERTED)) {
             loss = "it has corrections that the swarm no longer has";
         } else if (update.hasLostTraces()) {
             loss = "it has replaced values for which their cells have no room in a note";

@@ -7,16 +7,17 @@ import java.util.Map;
 /**
  * A column that the swarm writes. This is a part of the stored format {@link Written}.
  *
- * @param field is the same in each run
+ * @param field identifies the column, and is the same in each run
  * @param path the JSON pointer of an answer's values, with a star for each index
- * @param nested whether its cells are JSON, which confirming a row does not confirm
- * @param hidden of a column of the answers: other columns or sheets show its values, so a sheet has it only if a person types its heading
+ * @param nested whether the cells contain JSON. The confirmation of a row does not apply to such cells
+ * @param hidden whether other columns or sheets show the values of this column of the answers. A sheet has such a column only if a person types its
+ * heading
  */
 public record Column(Role role, String field, String heading, String path, boolean nested, boolean hidden) {
     public enum Role {
         /** The name of the item, or a cell of the input row. These identify an item in later runs. */
         ITEM,
-        /** The number of an input row, which links the sheets, and may be another in the next run. */
+        /** The number of an input row, which links the sheets. The same input row may have another number in the next run. */
         ROW_NUMBER,
         ANSWER,
         /** The position of an element in its list. */
@@ -34,7 +35,7 @@ public record Column(Role role, String field, String heading, String path, boole
         return new Column(role, heading, heading, "", false, role == Role.KEY);
     }
 
-    /** A sheet has at most one column of the other roles. */
+    /** Identifies the column within its sheet. A role of which a sheet has only one column is enough for that. */
     String id() {
         return role + switch (role) {
             case ITEM, ANSWER, POSITION -> " " + field;
@@ -51,7 +52,7 @@ public record Column(Role role, String field, String heading, String path, boole
         return indexes;
     }
 
-    /** Whether its cells have the values of an item or of an answer. */
+    /** Whether the column's cells have the values of an item or of an answer. */
     boolean hasValues() {
         return role == Role.ANSWER || role == Role.ITEM;
     }
@@ -72,7 +73,7 @@ public record Column(Role role, String field, String heading, String path, boole
         return role == Role.ANSWER && !nested && !hidden;
     }
 
-    /** The path of the innermost list around its values; empty: there is none. */
+    /** The path of the innermost list that contains the column's values; empty if they are in no list. */
     String list() {
         return path.substring(0, (path + "/").lastIndexOf("/*/") < 0 ? 0 : (path + "/").lastIndexOf("/*/") + 2);
     }

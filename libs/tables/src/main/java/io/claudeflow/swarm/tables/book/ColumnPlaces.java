@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
 
 /** Finds the swarm's columns in a sheet whose columns a person may have moved, renamed or deleted: by their headings, or else by their values. */
 final class ColumnPlaces {
-    /** A title above the table has fewer rows. */
+    /** The headings are searched in this many rows, because a person may have put a title above the table. */
     static final int MAX_TITLE_ROWS = 100;
     private static final int SAMPLE_ROWS = 200;
-    /** With fewer values, a column in which all differ may just have been corrected. */
+    /** If a column has fewer values than this, and all of them differ from the record, a person may simply have corrected them all. */
     private static final int MANY_VALUES = 3;
     private static final double RENAMED = 0.5;
 
@@ -30,7 +30,7 @@ final class ColumnPlaces {
     private final List<Written.Row> rows;
     private final int width;
     private final Map<String, List<Integer>> placesOfHeadings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    /** By place, the sampled cells that are not blank. A formula counts as an empty value. */
+    /** The sampled cells that are not blank, by the position of their column. A formula counts as an empty value. */
     private final List<List<Digest>> sampled;
 
     private record Candidate(int column, int place, double score) {}
@@ -82,7 +82,7 @@ final class ColumnPlaces {
         return Value.of(heading).normal().text();
     }
 
-    /** Returns the place of each recorded column in the sheet, or -1. */
+    /** Returns the position of each recorded column in the sheet, or -1 if the sheet lacks the column. */
     int[] find() {
         var candidates = new ArrayList<Candidate>();
         for (int column = 0; column < written.columns().size(); column++) {
@@ -128,7 +128,7 @@ final class ColumnPlaces {
         }
     }
 
-    /** The share of the values at that place which the recorded column has too. */
+    /** Returns the fraction of the values in the column at this position that the recorded column has too. */
     private double overlap(int place, Set<Digest> values, double expected) {
         var present = sampled.get(place);
         return present.stream().filter(values::contains).count()

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A sheet as people have left it, with the places of the rows and columns that the swarm has written. */
+/** A sheet as people have left it, with the present positions of the rows and columns that the swarm has written. */
 final class FoundSheet {
     private static final Set<String> CONFIRMATIONS = Set.of("x", "y", "yes", "ok", "true", "1", "✓", "✔", "×");
 
@@ -46,7 +46,10 @@ final class FoundSheet {
                 .orElse(-1);
     }
 
-    /** Empty: a person has deleted the sheet. A renamed sheet is recognized by the heading of its keys, and a copy is not taken for the original. */
+    /**
+     * Returns nothing if a person has deleted the sheet. A renamed sheet is recognized by the heading of its key column, and a copy of the sheet is not
+     * mistaken for the original.
+     */
     static Optional<FoundSheet> in(XlsxFile file, Written.Sheet written) {
         var key = Value.of(OwnParts.KEY_HEADING + written.tab());
         return file.sheets()
@@ -84,7 +87,7 @@ final class FoundSheet {
         return header;
     }
 
-    /** Returns where a recorded column is, or -1. */
+    /** Returns the position of a recorded column in the sheet, or -1 if the sheet lacks the column. */
     int columnPlace(int column) {
         return column < columnPlaces.length ? columnPlaces[column] : -1;
     }
@@ -109,12 +112,12 @@ final class FoundSheet {
         }
     }
 
-    /** Returns where a recorded row is, or -1. */
+    /** Returns the position of a recorded row in the sheet, or -1 if the sheet lacks the row. */
     int rowPlace(int at) {
         return rowPlaces[at];
     }
 
-    /** Whether a person has deleted all of the swarm's rows, which asks for a fresh table. */
+    /** Whether a person has deleted all of the swarm's rows. The update then writes all rows anew. */
     boolean isEmptied() {
         return IntStream.of(rowPlaces).allMatch(row -> row < 0);
     }
@@ -146,7 +149,7 @@ final class FoundSheet {
         return written.rows().get(at).confirmed() && rowPlaces[at] >= 0 && confirmation >= 0 && !isConfirmed(at);
     }
 
-    /** Returns the value of a cell if it comes from a person. */
+    /** Returns the value of a cell if a person has typed it, and otherwise null. */
     @Nullable
     Typed typed(int at, int column) {
         int place = columnPlace(column);
@@ -170,7 +173,7 @@ final class FoundSheet {
                 : null;
     }
 
-    /** Whether a row has nothing of a person, so that it can as well show another element. */
+    /** Whether nobody has changed, confirmed or added a value in the row. Such a row may be reused for another element of the list. */
     boolean isUntouched(int at) {
         return IntStream.range(0, columnPlaces.length).allMatch(column -> typed(at, column) == null)
                 && confirmation(at).isEmpty() && !hasAddedValues(at);

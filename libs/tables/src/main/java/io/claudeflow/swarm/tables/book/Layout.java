@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The swarm's columns of one sheet during an update. They keep their recorded indexes, and new ones follow. */
+/**
+ * The swarm's columns of one sheet during an update. Recorded columns keep their indexes, and new columns follow them. The place of a column is its
+ * position in the sheet, or -1 if the sheet lacks the column.
+ */
 final class Layout {
     /** Leaves room for the button of the filter. */
     private static final int HEADING_PADDING = 2;
@@ -48,7 +51,7 @@ final class Layout {
                 .mapToObj(place -> ColumnPlaces.heading(headings, place))
                 .toList();
         for (int source = 0; source < draft.columns().size(); source++) {
-            take(draft.columns().get(source), source);
+            addFromDraft(draft.columns().get(source), source);
         }
         if (draft.takesEdits()
                 && draft.columns().stream().anyMatch(column -> column.isConfirmable() && !column.path().isEmpty())
@@ -56,11 +59,11 @@ final class Layout {
             ensure(Column.Role.CONFIRMATION, OwnParts.CONFIRMATION_HEADING);
         }
         ensure(Column.Role.KEY, OwnParts.KEY_HEADING + draft.tab());
-        restore(indexOf(Column.Role.KEY));
+        addToSheet(indexOf(Column.Role.KEY));
         grid.set(headings, place(indexOf(Column.Role.KEY)), Value.of(OwnParts.KEY_HEADING + draft.tab()));
-        // It gets its place when a row has something to say.
+        // The column for warnings is written into the sheet only when the first row has a warning.
         if (indexOf(Column.Role.WARNING) < 0) {
-            append(Column.of(Column.Role.WARNING, free("warning")), -1);
+            append(Column.of(Column.Role.WARNING, unusedHeading("warning")), -1);
         }
     }
 
@@ -74,38 +77,41 @@ final class Layout {
         }
     }
 
-    /** A hidden column would keep the values of a visible one that a person has deleted, so it gets no place. */
-    private void take(Column wanted, int source) {
+    /**
+     * Adds a column of the draft. A hidden column is not written into the sheet, because it would keep the values of a visible column that a person has
+     * deleted.
+     */
+    private void addFromDraft(Column wanted, int source) {
         int at = indexes.getOrDefault(wanted.id(), -1);
         boolean hasHadNoPlace = at < 0 || columns.get(at).hidden();
         if (at < 0) {
             at = columns.size();
-            append(otherHeadings.contains(wanted.heading()) ? wanted.headed(free(wanted.heading())) : wanted, -1);
+            append(otherHeadings.contains(wanted.heading()) ? wanted.headed(unusedHeading(wanted.heading())) : wanted, -1);
         } else {
             columns.set(at, wanted.headed(columns.get(at).heading()));
         }
         sources.set(at, source);
         if (hasHadNoPlace && !wanted.hidden()) {
-            restore(at);
+            addToSheet(at);
         }
     }
 
     private void ensure(Column.Role role, String heading) {
         if (indexOf(role) < 0) {
-            append(Column.of(role, free(heading)), -1);
-            restore(columns.size() - 1);
+            append(Column.of(role, unusedHeading(heading)), -1);
+            addToSheet(columns.size() - 1);
         }
     }
 
-    private String free(String heading) {
+    private String unusedHeading(String heading) {
         return IntStream.range(0, headings.width())
                 .anyMatch(place -> ColumnPlaces.heading(headings, place).equalsIgnoreCase(heading))
-                        ? free(heading + OwnParts.SUFFIX)
+                        ? unusedHeading(heading + OwnParts.SUFFIX)
                         : heading;
     }
 
-    /** Gives a column that has no place the first empty one after the swarm's other columns. */
-    void restore(int at) {
+    /** Writes a column that the sheet lacks into the first empty column after the swarm's other columns. */
+    void addToSheet(int at) {
         if (place(at) >= 0) {
             return;
         }
@@ -118,7 +124,7 @@ final class Layout {
         places.set(at, place);
         ownPlaces.set(place);
         var column = columns.get(at);
-        grid.set(headings, place, Canvas.fitted(Value.of(column.heading())));
+        grid.set(headings, place, CellWriter.fitted(Value.of(column.heading())));
         headings.setStyle(place, previous < 0 ? styles.bold() : headings.style(previous));
         grid.setColumn(place, width(column, source(at)), column.hidden());
     }
@@ -152,22 +158,25 @@ final class Layout {
         return indexes.getOrDefault(role.name(), -1);
     }
 
-    /** Returns the column of the sheet, or -1. */
+    /** Returns the position of a column in the sheet, or -1 if the sheet lacks the column. */
     int place(int at) {
         return places.get(at);
     }
 
-    /** Returns the column of the draft, or -1. */
+    /** Returns the index of a column in the draft, or -1 if the draft lacks the column. */
     int source(int at) {
         return sources.get(at);
     }
 
-    /** Returns the column whose cells stand for their rows. */
+    /** Returns the first column that the sheet has. The colour of a cell in this column marks the whole row. */
     int first() {
         return IntStream.range(0, columns.size()).filter(at -> place(at) >= 0).findFirst().orElse(0);
     }
 
-    /** The places of the columns between the swarm's, and of those with a heading that adjoin them. A sort has to move them all. */
+    /**
+     * Returns the positions of the swarm's columns, of the columns between them, and of adjoining columns with a heading. Sorting the table has to move
+     * all of these.
+     */
     List<Integer> tablePlaces() {
         int first = places.stream().filter(place -> place >= 0).reduce(Integer.MAX_VALUE, Math::min);
         int last = places.stream().reduce(-1, Math::max);

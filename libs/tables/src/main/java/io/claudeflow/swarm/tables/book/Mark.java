@@ -2,11 +2,11 @@ package io.claudeflow.swarm.tables.book;
 
 import java.util.stream.Stream;
 
-/** The colours of cells. No palette has these shades, so a cell with any other colour has got it from a person. */
+/** The colours with which the swarm marks cells. No palette has these shades, so any other colour was chosen by a person. */
 public enum Mark {
     NONE(""),
     TO_CHECK("FFD967"),
-    /** To check, and a similar document suggests another value. */
+    /** The value is to check, and a similar document suggests another value. */
     PROPOSAL("F7B185"),
     /** A person has changed the value. */
     CHANGED("BCD8F1"),
@@ -21,7 +21,7 @@ public enum Mark {
         this.colour = colour;
     }
 
-    /** As RRGGBB. */
+    /** Returns the colour as RRGGBB. */
     public String colour() {
         return colour;
     }

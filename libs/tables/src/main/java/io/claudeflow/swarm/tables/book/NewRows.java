@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Makes room for rows at the end of a table, as a person would: above a row of totals, and with the formats and formulas of the rows before.
  *
- * @param header the row above the swarm's first one, which a person may have inserted below the headings
+ * @param header the row above the swarm's first row. That is the row of the headings, or a row that a person has inserted below them
  */
 record NewRows(XlsxFile file, Grid grid, Layout layout, int header, int last) {
     void add(int count) {
@@ -53,7 +53,7 @@ record NewRows(XlsxFile file, Grid grid, Layout layout, int header, int last) {
         return formula.isPresent() && formula.equals(grid.formula(last, place, last));
     }
 
-    /** A style that only the last row has is meant for that row. */
+    /** Returns the style for the new cells of a column. A style that only the last row has is not continued. */
     private int style(int place) {
         return last > header && (last == header + 1 || unmarked(last - 1, place) == unmarked(last, place))
                 ? unmarked(last, place)

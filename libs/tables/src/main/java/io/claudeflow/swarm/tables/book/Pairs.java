@@ -13,9 +13,12 @@ import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Pairs the members of two lists by their indexes, in steps from sure rules to weaker ones. Each step takes linear time. Pure. */
+/**
+ * Pairs the members of two lists by their indexes. The caller applies several rules, beginning with the most certain one, and each rule takes linear
+ * time. Pure.
+ */
 final class Pairs {
-    /** A value that more rows have does not tell them apart. */
+    /** A value that occurs in more rows than this does not help to tell rows apart. */
     private static final int MAX_CANDIDATES = 32;
 
     private final Set<Integer> freeLeft = new LinkedHashSet<>();
@@ -42,7 +45,7 @@ final class Pairs {
         }
     }
 
-    /** Pairs members with equal keys, in their order. An empty list is no key. */
+    /** Pairs members with equal keys, in their order. A member whose key is an empty list is skipped. */
     void byKey(IntFunction<List<?>> leftKey, IntFunction<List<?>> rightKey, BiPredicate<Integer, Integer> fits) {
         if (freeLeft.isEmpty()) {
             return;
@@ -62,7 +65,10 @@ final class Pairs {
         byKey(leftKey, rightKey, (_, _) -> true);
     }
 
-    /** Pairs members of one group that share at least half of their values, beginning with those that share the most. An empty list is no group. */
+    /**
+     * Pairs members of the same group that share at least half of their values, beginning with the members that share the most. A member whose group is
+     * an empty list is skipped.
+     */
     void byLikeness(IntFunction<List<?>> leftGroup, IntFunction<List<Digest>> leftValues,
             IntFunction<List<?>> rightGroup,
             IntFunction<List<Digest>> rightValues) {
@@ -100,7 +106,7 @@ final class Pairs {
                 .toList();
     }
 
-    /** The share of the columns with a value in which both have the same. */
+    /** Returns the fraction of the columns with a value in which both rows have the same value. */
     static double likeness(List<Digest> one, List<Digest> other) {
         int filled = 0;
         int equal = 0;

@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds the swarm's rows in a sheet that a person may have sorted, and in which rows may have been copied, inserted or deleted. The hidden keys are
- * only believed while the unchanged rows have their own, because a sort may have left that column out.
+ * Finds the swarm's rows in a sheet that a person may have sorted, and in which rows may have been copied, inserted or deleted. The hidden row keys are
+ * trusted only if all unchanged rows still have their own keys, because a sort may have left the key column out.
  */
 final class RowPlaces {
     private final Written.Sheet written;
@@ -20,7 +20,7 @@ final class RowPlaces {
     private final int[] items;
     private final int[] keys;
 
-    /** @param places of the recorded columns */
+    /** @param places the positions of the recorded columns in the sheet */
     RowPlaces(Written.Sheet written, Grid grid, int header, int[] places) {
         this.written = written;
         this.grid = grid;
@@ -83,14 +83,14 @@ final class RowPlaces {
         var list = written.list();
         var own = columns(column -> column.role() == Column.Role.ROW_NUMBER || column.role() == Column.Role.POSITION
                 || column.role() == Column.Role.ANSWER && column.list().equals(list));
-        // While the keys hold, a row without one is a person's, such as a line that the model has missed.
+        // If the keys are trusted, a person has added each row without a key, for example for a line that the model has missed.
         pairs.byLikeness(row -> keysHold && !hasKey(row) ? List.of() : List.of(present(items).apply(row)), present(own),
                 at -> kept(at, one -> List.of(recorded(items).apply(one))), recorded(own));
         pairs.byKey(present(items)::apply,
                 at -> written.rows().get(at).subject().element().isEmpty() ? kept(at, recorded(items)) : List.of());
     }
 
-    /** A deleted row only comes back with its key. */
+    /** Returns no key for a row that a person had deleted, so that only its hidden row key can identify it again. */
     private List<?> kept(int at, IntFunction<? extends List<?>> key) {
         return written.rows().get(at).deleted() ? List.of() : key.apply(at);
     }

@@ -16,29 +16,29 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Merges one row: decides for each cell between the value of this run, that of an earlier run, and that of a person. */
+/** Merges one row. For each cell, it chooses between the value of this run, the value of an earlier run, and the value that a person has typed. */
 final class RowUpdate {
     private static final String DIFFERS = "a new answer differs from the marked cells, which keep their earlier values";
 
     private final Sheet sheet;
     private final Layout layout;
-    private final Canvas canvas;
-    /** The index of the recorded row, or -1 for a new one. */
+    private final CellWriter writer;
+    /** The index of the recorded row, or -1 for a new row. */
     private final int recorded;
     private final Written.Row before;
     private final int row;
     private final List<Digest> values = new ArrayList<>();
     private final Map<Integer, Typed> typed = new HashMap<>();
-    /** The columns whose values stay, although a new answer for the same content has others. */
+    /** The columns whose values stay, although a new answer for the same content has other values. */
     private final BitSet differing = new BitSet();
     private boolean answersChanged;
 
     /**
      * What all rows of a sheet share.
      *
-     * @param keepsElements the rows are the elements of a list that this run does not have
+     * @param keepsElements whether the rows are the elements of a list that this run does not have
      */
-    record Sheet(FoundSheet found, Layout layout, Canvas canvas, Tally tally, StoreState store,
+    record Sheet(FoundSheet found, Layout layout, CellWriter writer, UpdateEvents events, StoreState store,
             boolean keepsElements) {}
 
     RowUpdate(Sheet sheet, int recorded, Written.Row before, int row) {
@@ -47,61 +47,62 @@ final class RowUpdate {
         this.before = before;
         this.row = row;
         layout = sheet.layout();
-        canvas = sheet.canvas();
+        writer = sheet.writer();
     }
 
     /**
-     * @param line null: this run has none for the row
-     * @param cells those of that line
+     * @param line the line of the draft for this row; null if this run has none
+     * @param cells the cells of that line
      */
-    Written.Row apply(Fate fate, Draft.@Nullable Line line, List<Content> cells) {
-        var subject = fate == Fate.CURRENT && line != null ? line.subject() : before.subject();
+    Written.Row apply(RowState state, Draft.@Nullable Line line, List<Content> cells) {
+        var subject = state == RowState.CURRENT && line != null ? line.subject() : before.subject();
         if (sheet.keepsElements()) {
             subject = new Subject(subject.content(), before.subject().element(),
                     before.subject().occurrences());
         }
-        boolean current = fate == Fate.CURRENT && line != null && !line.failed();
+        boolean current = state == RowState.CURRENT && line != null && !line.failed();
         if (current && recorded >= 0 && takesEdits()
                 && sheet.store().keepsValues(before.subject(), subject.content())) {
             IntStream.range(0, layout.columns().size())
                     .filter(column -> differs(column, cells))
                     .forEach(differing::set);
         }
-        boolean wasToCheck = canvas.has(row, layout.place(layout.first()), Mark.TO_CHECK);
+        boolean wasToCheck = writer.has(row, layout.place(layout.first()), Mark.TO_CHECK);
         boolean allConfirmed = true;
         boolean anyConfirmed = false;
         for (int column = 0; column < layout.columns().size(); column++) {
-            var fresh = fresh(fate, column, cells);
-            merge(column, fresh, subject, fate);
+            var fresh = fresh(state, column, cells);
+            merge(column, fresh, subject, state);
             allConfirmed &= fresh == null || fresh.value().isEmpty() || fresh.mark().isOfAPerson()
                     || layout.place(column) < 0 || !layout.columns().get(column).isConfirmable();
             anyConfirmed |= fresh != null && fresh.mark() == Mark.CONFIRMED;
         }
         boolean outdated = typed.values().stream().anyMatch(value -> value.state() == State.OUTDATED);
-        boolean toCheck = outdated || !differing.isEmpty() || switch (fate) {
+        boolean toCheck = outdated || !differing.isEmpty() || switch (state) {
             case CURRENT, DROPPED -> false;
             case GONE, SUPERSEDED -> wasToCheck;
             case OMITTED -> !sheet.found().isConfirmed(recorded);
             case FAILED, REPEATED -> true;
         };
-        if (toCheck || fate != Fate.CURRENT) {
-            canvas.colour(row, layout.place(layout.first()), toCheck ? Mark.TO_CHECK : Mark.EARLIER);
+        if (toCheck || state != RowState.CURRENT) {
+            writer.colour(row, layout.place(layout.first()), toCheck ? Mark.TO_CHECK : Mark.EARLIER);
         }
         boolean confirmed = recorded >= 0 && sheet.found().isConfirmed(recorded)
                 && (current ? settleConfirmation(subject, allConfirmed) : before.confirmed());
-        // The next update offers a removed x again as long as the swarm may still have its confirmation.
+        // If a person has removed the x, the row stays recorded as confirmed while the swarm may still store the confirmation. The next update then
+        // reports the removal again.
         confirmed |= recorded >= 0 && sheet.found().isWithdrawn(recorded)
                 && (!sheet.store().hasEdits() || allConfirmed && anyConfirmed
                         || !current && !subject.element().isEmpty());
         return new Written.Row(before.key(), before.owner(), subject, List.copyOf(values), Map.copyOf(typed),
-                current || before.answered() && fate != Fate.DROPPED, confirmed, false);
+                current || before.answered() && state != RowState.DROPPED, confirmed, false);
     }
 
     private boolean takesEdits() {
         return sheet.found().written().takesEdits();
     }
 
-    /** Whether the model has another value for a cell that still has its earlier one. A text that has become a number is no other value. */
+    /** Whether the model has a new value for a cell that still has its earlier value. A text that has only become a number is no new value. */
     private boolean differs(int column, List<Content> cells) {
         var own = layout.columns().get(column);
         if (own.role() != Role.ANSWER || own.hidden() || layout.source(column) < 0 || shown(column).isEmpty()) {
@@ -109,17 +110,17 @@ final class RowUpdate {
         }
         var fresh = cells.get(layout.source(column));
         return !fresh.mark().isOfAPerson()
-                && !Canvas.fitted(fresh.value()).normal().text().equals(shown(column).normal().text())
+                && !CellWriter.fitted(fresh.value()).normal().text().equals(shown(column).normal().text())
                 && sheet.found().typed(recorded, column) == null;
     }
 
-    /** Returns the value that a cell has now. It is empty if the column has no place. */
+    /** Returns the value that a cell has now. The value is empty if the sheet lacks the column. */
     private Value shown(int column) {
         return sheet.found().grid().row(row).value(layout.place(column));
     }
 
-    /** Returns what this run has for a cell, or null if the cell is to stay. */
-    private @Nullable Content fresh(Fate fate, int column, List<Content> cells) {
+    /** Returns the content that this run has for a cell, or null if the cell keeps its content. */
+    private @Nullable Content fresh(RowState state, int column, List<Content> cells) {
         var role = layout.columns().get(column).role();
         int source = layout.source(column);
         var given = source < 0 || cells.isEmpty() ? null : cells.get(source);
@@ -127,43 +128,43 @@ final class RowUpdate {
             case KEY -> Content.of(before.key());
             case CONFIRMATION -> null;
             case WARNING -> Content
-                    .of(warning(fate, before.value(column).matches(shown(column)) ? shown(column).text() : "", given));
-            case ANSWER, POSITION -> fate == Fate.DROPPED
+                    .of(warning(state, before.value(column).matches(shown(column)) ? shown(column).text() : "", given));
+            case ANSWER, POSITION -> state == RowState.DROPPED
                     ? Content.EMPTY
-                    : fate == Fate.CURRENT && given != null ? given : shortenedSource(column);
-            // Another row of the input has that number now.
-            case ROW_NUMBER -> fate.isAbsent() ? Content.of("earlier " + before.owner()) : given;
+                    : state == RowState.CURRENT && given != null ? given : shortenedSource(column);
+            // The row's old number now belongs to another row of the input.
+            case ROW_NUMBER -> state.isAbsent() ? Content.of("earlier " + before.owner()) : given;
             case ITEM, PHASE, ERROR -> given;
         };
     }
 
-    /** The cells of a sheet of sources are notes. Returns null if the cell is to stay as it is. */
+    /** Shortens a cell of a sheet of sources in the same way as a note. Returns null if the cell keeps its content. */
     private @Nullable Content shortenedSource(int column) {
         if (takesEdits() || !before.value(column).matches(shown(column))) {
             return null;
         }
-        var kept = canvas.kept(shown(column).text());
+        var kept = writer.kept(shown(column).text());
         return kept.equals(shown(column).text()) ? null : Content.of(kept);
     }
 
-    private String warning(Fate fate, String earlier, @Nullable Content given) {
-        var rest = switch (fate) {
+    private String warning(RowState state, String earlier, @Nullable Content given) {
+        var rest = switch (state) {
             case CURRENT -> given == null ? "" : given.value().text();
             case DROPPED -> "";
-            case GONE, SUPERSEDED, REPEATED, FAILED, OMITTED -> Fate.withoutRemark(earlier);
+            case GONE, SUPERSEDED, REPEATED, FAILED, OMITTED -> RowState.withoutRemark(earlier);
         };
-        return Stream.of(differing.isEmpty() ? fate.remark : DIFFERS, rest)
+        return Stream.of(differing.isEmpty() ? state.remark : DIFFERS, rest)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
     }
 
-    private void merge(int column, @Nullable Content fresh, Subject subject, Fate fate) {
+    private void merge(int column, @Nullable Content fresh, Subject subject, RowState state) {
         var role = layout.columns().get(column).role();
         var digest = fresh == null || differing.get(column)
                 ? before.value(column)
-                : Digest.of(Canvas.fitted(fresh.value()));
+                : Digest.of(CellWriter.fitted(fresh.value()));
         if ((role == Role.WARNING || role == Role.ERROR) && fresh != null && !digest.isEmpty()) {
-            layout.restore(column);
+            layout.addToSheet(column);
         }
         int place = layout.place(column);
         // A digest would let a reader test a guess at a deleted value.
@@ -175,14 +176,14 @@ final class RowUpdate {
         if (fresh == null) {
             keep(column, own);
         } else if (differing.get(column)) {
-            sheet.tally().add(Tally.Event.DIFFERS, address(place));
-            canvas.mark(row, place, Mark.TO_CHECK, "To check: a new answer for the same item has "
-                    + Canvas.quoted(fresh.value(), fresh.format())
+            sheet.events().add(UpdateEvents.Event.DIFFERS, address(place));
+            writer.mark(row, place, Mark.TO_CHECK, "To check: a new answer for the same item has "
+                    + CellWriter.quoted(fresh.value(), fresh.format())
                     + ". Type that value, or confirm the row to keep this one.");
         } else if (own == null) {
             replace(column, fresh, !digest.equals(before.value(column)));
         } else {
-            mergeTyped(column, own, fresh, subject, fate);
+            mergeTyped(column, own, fresh, subject, state);
         }
     }
 
@@ -193,18 +194,18 @@ final class RowUpdate {
         answersChanged |= own.role() == Role.ANSWER && !fresh.mark().isOfAPerson() && changes;
         if (changes && takesEdits() && !own.hidden()) {
             if (recorded >= 0 && fresh.mark() == Mark.CHANGED) {
-                sheet.tally().add(Tally.Event.CORRECTED, address(place));
+                sheet.events().add(UpdateEvents.Event.CORRECTED, address(place));
             } else if (hasHadValue(column)) {
-                sheet.tally().add(Tally.Event.REPLACED, address(place));
+                sheet.events().add(UpdateEvents.Event.REPLACED, address(place));
             }
             if (hasHadValue(column)) {
-                canvas.trace(row, place);
+                writer.trace(row, place);
             }
         }
         write(column, fresh);
     }
 
-    /** An empty cell counts if an earlier answer has had nothing for it. */
+    /** Whether an earlier run has given the cell a value. An empty cell counts if the earlier answer had no value for its field. */
     private boolean hasHadValue(int column) {
         var own = layout.columns().get(column);
         if (!shown(column).isEmpty()) {
@@ -215,37 +216,37 @@ final class RowUpdate {
     }
 
     /** Decides between the value of this run and the value that a person has typed. */
-    private void mergeTyped(int column, Typed own, Content fresh, Subject subject, Fate fate) {
+    private void mergeTyped(int column, Typed own, Content fresh, Subject subject, RowState state) {
         int place = layout.place(column);
-        var value = Canvas.fitted(fresh.value());
+        var value = CellWriter.fitted(fresh.value());
         boolean agree = own.value().matches(value);
         if (fresh.mark().isOfAPerson() && (agree || isStoredForm(shown(column), value, before.value(column)))) {
             if (!isFormula(place)) {
                 write(column, fresh);
             }
-            canvas.mark(row, place, fresh.mark(), fresh.note());
+            writer.mark(row, place, fresh.mark(), fresh.note());
             typed.put(column, new Typed(isFormula(place) ? own.value() : Digest.of(value), State.STORED));
-        } else if (own.state() == State.STORED && fate == Fate.CURRENT && !fresh.mark().isOfAPerson()
+        } else if (own.state() == State.STORED && state == RowState.CURRENT && !fresh.mark().isOfAPerson()
                 && isSameSubject(column, subject) && !sheet.store().retracted().test(subject.content())) {
-            stay(column, own, fresh);
+            keepTypedValue(column, own, fresh);
         } else if (own.state() == State.UNSTORED && agree && !isFormula(place)
                 && sheet.store().retracted().test(subject.content())) {
-            // The model's value has taken a correction back.
+            // The person has typed the model's value again, which has retracted the correction.
             write(column, fresh);
-        } else if (own.state() == State.STORED && !isFormula(place) && fate == Fate.CURRENT
+        } else if (own.state() == State.STORED && !isFormula(place) && state == RowState.CURRENT
                 && (fresh.mark().isOfAPerson() || isSameSubject(column, subject))) {
             if (!agree) {
-                sheet.tally()
-                        .add(fresh.mark().isOfAPerson() ? Tally.Event.CORRECTED : Tally.Event.REVERTED, address(place));
-                canvas.trace(row, place);
+                sheet.events()
+                        .add(fresh.mark().isOfAPerson() ? UpdateEvents.Event.CORRECTED : UpdateEvents.Event.REVERTED, address(place));
+                writer.trace(row, place);
             }
             write(column, fresh);
         } else {
-            boolean changed = subject.hasOtherContentThan(before.subject()) || fate == Fate.DROPPED
+            boolean changed = subject.hasOtherContentThan(before.subject()) || state == RowState.DROPPED
                     || subject.content().isEmpty() && !before.value(column).matches(value);
             boolean outdated = layout.columns().get(column).role() == Role.ANSWER
                     && (changed || own.state() == State.OUTDATED) && !agree;
-            stay(column, new Typed(own.value(), outdated ? State.OUTDATED : State.UNSTORED), fresh);
+            keepTypedValue(column, new Typed(own.value(), outdated ? State.OUTDATED : State.UNSTORED), fresh);
         }
     }
 
@@ -255,7 +256,7 @@ final class RowUpdate {
                 || person.kind() != stored.kind() && !person.isEmpty() && !earlier.matches(stored);
     }
 
-    /** Whether a correction of the cell would still apply, so that its absence means that it was retracted. */
+    /** Whether the row still shows the same content and element. Only then does the absence of a correction mean that it was retracted. */
     private boolean isSameSubject(int column, Subject subject) {
         return subject.content().equals(before.subject().content())
                 && (layout.columns().get(column).list().isEmpty()
@@ -269,30 +270,34 @@ final class RowUpdate {
     private void write(int column, Content fresh) {
         int place = layout.place(column);
         var own = layout.columns().get(column);
-        if (fresh.value().text().length() > Canvas.MAX_CELL_CHARS && !own.hidden()) {
-            sheet.tally().add(Tally.Event.CUT, address(place));
+        if (fresh.value().text().length() > CellWriter.MAX_CELL_CHARS && !own.hidden()) {
+            sheet.events().add(UpdateEvents.Event.CUT, address(place));
         }
-        canvas.write(row, place, fresh, own.role() == Role.ITEM);
-        canvas.mark(row, place, fresh.mark(), fresh.note());
+        writer.write(row, place, fresh, own.role() == Role.ITEM);
+        writer.mark(row, place, fresh.mark(), fresh.note());
         if (fresh.mark() == Mark.CHANGED && !own.hidden() && takesEdits()) {
-            typed.put(column, new Typed(Digest.of(Canvas.fitted(fresh.value())), State.STORED));
+            typed.put(column, new Typed(Digest.of(CellWriter.fitted(fresh.value())), State.STORED));
         }
     }
 
     private void keep(int column, @Nullable Typed own) {
         if (own != null && own.state() != State.STORED) {
-            stay(column, own, null);
+            keepTypedValue(column, own, null);
             return;
         } else if (own != null) {
             typed.put(column, own);
         }
         if (layout.columns().get(column).isData()) {
-            canvas.keepNote(row, layout.place(column));
+            writer.keepNote(row, layout.place(column));
         }
     }
 
-    /** @param fresh null: this run has no value for the cell, so only the cell's earlier note can say what the model gave */
-    private void stay(int column, Typed own, @Nullable Content fresh) {
+    /**
+     * Keeps the value that a person has typed, and notes the value that it hides.
+     *
+     * @param fresh null if this run has no value for the cell, so that only the cell's earlier note can say what the model gave
+     */
+    private void keepTypedValue(int column, Typed own, @Nullable Content fresh) {
         typed.put(column, own);
         int place = layout.place(column);
         boolean outdated = own.state() == State.OUTDATED;
@@ -301,29 +306,29 @@ final class RowUpdate {
                 : "Changed by a person";
         String note;
         if (fresh == null) {
-            var earlier = canvas.earlierNote(row, place);
+            var earlier = writer.earlierNote(row, place);
             note = earlier.startsWith(heading) ? earlier : (heading + "\n" + earlier).strip();
         } else {
             note = heading
                     + (layout.columns().get(column).role() == Role.ANSWER ? "; the model gave " : "; the swarm has ")
-                    + Canvas.quoted(fresh.value(), fresh.format());
+                    + CellWriter.quoted(fresh.value(), fresh.format());
         }
-        sheet.tally()
+        sheet.events()
                 .add(outdated
-                        ? Tally.Event.OUTDATED
-                        : own.state() == State.STORED ? Tally.Event.UNKNOWN : Tally.Event.KEPT, address(place));
-        canvas.mark(row, place, outdated ? Mark.TO_CHECK : Mark.CHANGED, note);
+                        ? UpdateEvents.Event.OUTDATED
+                        : own.state() == State.STORED ? UpdateEvents.Event.UNKNOWN : UpdateEvents.Event.KEPT, address(place));
+        writer.mark(row, place, outdated ? Mark.TO_CHECK : Mark.CHANGED, note);
     }
 
-    /** Returns whether the swarm has stored the row's confirmation. Removes one that is about other values, or that was retracted. */
+    /** Returns whether the swarm has stored the row's confirmation. Removes the x if the row's values have changed, or if the confirmation was retracted. */
     private boolean settleConfirmation(Subject subject, boolean allConfirmed) {
         boolean stored = allConfirmed || before.confirmed() && !sheet.store().retracted().test(subject.content());
         if (!answersChanged && !subject.hasOtherContentThan(before.subject()) && (stored || !before.confirmed())) {
             return stored;
         }
         int place = layout.place(layout.indexOf(Role.CONFIRMATION));
-        canvas.write(row, place, Content.EMPTY, false);
-        sheet.tally().add(Tally.Event.UNCONFIRMED, address(place));
+        writer.write(row, place, Content.EMPTY, false);
+        sheet.events().add(UpdateEvents.Event.UNCONFIRMED, address(place));
         return false;
     }
 

@@ -15,35 +15,35 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Merges one sheet: finds the row for each line of the draft, appends the other lines, and marks the rows that no line has. */
+/** Merges one sheet. It finds the row for each line of the draft, appends the lines without a row, and marks the rows without a line. */
 final class SheetUpdate {
     private final XlsxFile file;
     private final FoundSheet found;
     private final Draft draft;
-    private final Owners owners;
-    private final Tally tally;
+    private final ItemNumbers owners;
+    private final UpdateEvents events;
     private final Layout layout;
     private final RowUpdate.Sheet sheet;
     private final List<Written.Row> rows;
     private final Set<String> keys = new HashSet<>();
-    /** What a row is about, for each item that has earlier values on this sheet. */
+    /** The subject of one row of each item that has earlier values on this sheet, by the item's owner number. */
     private final Map<Integer, Subject> answered = new HashMap<>();
 
-    SheetUpdate(XlsxFile file, FoundSheet found, Draft draft, Owners owners, Tally tally, StoreState store) {
+    SheetUpdate(XlsxFile file, FoundSheet found, Draft draft, ItemNumbers owners, UpdateEvents events, StoreState store) {
         this.file = file;
         this.found = found;
         this.draft = draft;
         this.owners = owners;
-        this.tally = tally;
+        this.events = events;
         layout = new Layout(found, draft, file.styles());
-        sheet = new RowUpdate.Sheet(found, layout, new Canvas(found, file.styles()),
-                tally, store, !found.written().list().isEmpty() && Written.listOf(draft.columns()).isEmpty());
+        sheet = new RowUpdate.Sheet(found, layout, new CellWriter(found, file.styles()),
+                events, store, !found.written().list().isEmpty() && Written.listOf(draft.columns()).isEmpty());
         rows = found.isEmptied() ? List.of() : found.written().rows();
         rows.forEach(row -> keys.add(row.key()));
         rows.stream().filter(Written.Row::answered).forEach(row -> answered.put(row.owner(), row.subject()));
     }
 
-    /** @param headerNote for the first heading; empty: none */
+    /** @param headerNote the note for the first heading, which may be empty */
     Written.Sheet apply(String headerNote) {
         var rowOfLine = pair();
         var lineOfRow = new HashMap<Integer, Integer>();
@@ -55,7 +55,7 @@ final class SheetUpdate {
             if (at != null) {
                 lineOfRow.put(at, line);
             }
-            if (at == null ? !keepsEarlierValues(owner(line)) : comesBack(at, line)) {
+            if (at == null ? !keepsEarlierValues(owner(line)) : isWrittenAgain(at, line)) {
                 added.add(line);
             }
         }
@@ -72,16 +72,16 @@ final class SheetUpdate {
             int line = lineOfRow.getOrDefault(at, -1);
             if (found.rowPlace(at) >= 0) {
                 written.add(update(at, line, lineOfOwner.getOrDefault(rows.get(at).owner(), -1)));
-            } else if (line < 0 || !comesBack(at, line)) {
+            } else if (line < 0 || !isWrittenAgain(at, line)) {
                 written.add(rows.get(at).asDeleted());
                 if (line >= 0) {
-                    tally.add(Tally.Event.DELETED_ROW, draft.lines().get(line).item());
+                    events.add(UpdateEvents.Event.DELETED_ROW, draft.lines().get(line).item());
                 }
             }
         }
         for (int line : added) {
             last++;
-            written.add(new RowUpdate(sheet, -1, blank(line), last).apply(Fate.CURRENT, draft.lines().get(line),
+            written.add(new RowUpdate(sheet, -1, blank(line), last).apply(RowState.CURRENT, draft.lines().get(line),
                     draft.cells().apply(line)));
         }
         file.extendFilter(found.grid(), found.header(), last, layout.tablePlaces().getLast());
@@ -96,8 +96,8 @@ final class SheetUpdate {
         return owners.hasFailed(owner) && answered.containsKey(owner);
     }
 
-    /** A deleted row stays out until its item has something new. */
-    private boolean comesBack(int at, int line) {
+    /** Whether a row that a person has deleted is written again. That happens only if its item has a new content or its first answer. */
+    private boolean isWrittenAgain(int at, int line) {
         var fresh = draft.lines().get(line);
         return found.rowPlace(at) < 0 && !fresh.failed()
                 && (fresh.subject().hasOtherContentThan(rows.get(at).subject()) || !rows.get(at).answered());
@@ -142,68 +142,71 @@ final class SheetUpdate {
     private Written.Row update(int at, int line, int ownersLine) {
         var before = rows.get(at);
         int source = line >= 0 ? line : ownersLine;
-        var fate = line >= 0 ? Fate.CURRENT : fateWithoutLine(before, source >= 0);
+        var state = line >= 0 ? RowState.CURRENT : stateWithoutLine(before, source >= 0);
         var number = "row " + (found.rowPlace(at) + 1);
-        switch (fate) {
-            case GONE, SUPERSEDED -> tally.add(
-                    owners.isNewlySuperseded(before.owner()) ? Tally.Event.SUPERSEDED : Tally.Event.GONE, number);
-            case REPEATED -> tally.add(Tally.Event.REPEATED, number);
-            case FAILED -> tally.add(Tally.Event.FAILED, number);
+        switch (state) {
+            case GONE, SUPERSEDED -> events.add(
+                    owners.isNewlySuperseded(before.owner()) ? UpdateEvents.Event.SUPERSEDED : UpdateEvents.Event.GONE, number);
+            case REPEATED -> events.add(UpdateEvents.Event.REPEATED, number);
+            case FAILED -> events.add(UpdateEvents.Event.FAILED, number);
             case OMITTED -> {
                 if (!found.isConfirmed(at)) {
-                    tally.add(Tally.Event.OMITTED, number);
+                    events.add(UpdateEvents.Event.OMITTED, number);
                 }
             }
             case DROPPED -> {
                 if (before.answered()) {
-                    tally.add(Tally.Event.DROPPED, number);
+                    events.add(UpdateEvents.Event.DROPPED, number);
                 }
             }
             case CURRENT -> {
                 if (before.answered() && draft.lines().get(source).subject().hasOtherContentThan(before.subject())
                         && found.hasAddedValues(at)) {
-                    tally.add(Tally.Event.OTHER_CONTENT, number);
+                    events.add(UpdateEvents.Event.OTHER_CONTENT, number);
                 }
             }
         }
-        return new RowUpdate(sheet, at, before, found.rowPlace(at)).apply(fate,
+        return new RowUpdate(sheet, at, before, found.rowPlace(at)).apply(state,
                 source < 0 ? null : draft.lines().get(source), source < 0 ? List.of() : draft.cells().apply(source));
     }
 
-    private Fate fateWithoutLine(Written.Row before, boolean ownerHasLine) {
+    private RowState stateWithoutLine(Written.Row before, boolean ownerHasLine) {
         if (!owners.isPresent(before.owner())) {
-            return owners.fateOfAbsent(before.owner());
+            return owners.stateOfAbsent(before.owner());
         } else if (owners.hasFailed(before.owner())) {
-            return Fate.FAILED;
+            return RowState.FAILED;
         } else if (!before.answered()) {
-            return Fate.DROPPED;
+            return RowState.DROPPED;
         } else if (sheet.keepsElements() && ownerHasLine) {
-            return Fate.CURRENT;
+            return RowState.CURRENT;
         }
         return sheet.store().keepsValues(before.subject(), owners.content(before.owner()))
-                ? Fate.OMITTED
-                : Fate.DROPPED;
+                ? RowState.OMITTED
+                : RowState.DROPPED;
     }
 
     boolean hasLostTraces() {
-        return sheet.canvas().hasLostTraces();
+        return sheet.writer().hasLostTraces();
     }
 
-    /** A further element of an answered item counts as an answered row without values, so that its cells say that they are new. */
+    /**
+     * Returns the record of a new row. The row of a further element of an answered item counts as answered, so that its cells get notes which say that
+     * their values are new.
+     */
     private Written.Row blank(int line) {
         var fresh = draft.lines().get(line);
         var subject = fresh.subject();
-        // It differs from the keys of other workbooks, from which rows may be pasted. The letter keeps it from looking like a number.
-        var key = "k" + Canvas.digest(line + fresh.item() + subject.content() + subject.element());
+        // The key differs from the keys of other workbooks, from which rows may be pasted. The letter keeps the key from looking like a number.
+        var key = "k" + CellWriter.digest(line + fresh.item() + subject.content() + subject.element());
         while (!keys.add(key)) {
-            key = "k" + Canvas.digest(key);
+            key = "k" + CellWriter.digest(key);
         }
         var earlier = answered.get(owner(line));
         return new Written.Row(key, owner(line), subject, List.of(), Map.of(),
                 earlier != null && sheet.store().keepsValues(earlier, subject.content()), false, false);
     }
 
-    /** A copied row belongs to the person who has made it. */
+    /** Removes the keys from copies of the swarm's rows, so that later updates treat these copies as rows that a person has added. */
     private void clearCopiedKeys() {
         int place = layout.place(layout.indexOf(Role.KEY));
         var own = IntStream.range(0, rows.size()).map(found::rowPlace).boxed().collect(Collectors.toSet());
@@ -216,27 +219,27 @@ final class SheetUpdate {
     }
 
     private Written.Sheet finish(List<Written.Row> written, String headerNote) {
-        var canvas = sheet.canvas();
+        var writer = sheet.writer();
         var removed = new LinkedHashSet<String>();
-        canvas.noteHeading(found.header(), layout.place(layout.first()), headerNote);
+        writer.noteHeading(found.header(), layout.place(layout.first()), headerNote);
         for (int at = 0; at < layout.columns().size(); at++) {
             var column = layout.columns().get(at);
             if (layout.place(at) < 0) {
                 removed.add(column.id());
                 if (column.role() == Role.ANSWER && layout.source(at) >= 0 && !column.hidden() && draft.takesEdits()) {
-                    tally.add(Tally.Event.DELETED_COLUMN, column.heading());
+                    events.add(UpdateEvents.Event.DELETED_COLUMN, column.heading());
                 }
             } else if (column.role() == Role.CONFIRMATION) {
-                canvas.noteHeading(found.header(), layout.place(at), OwnParts.CONFIRMATION_NOTE);
+                writer.noteHeading(found.header(), layout.place(at), OwnParts.CONFIRMATION_NOTE);
             } else if (column.role() == Role.ANSWER && layout.source(at) < 0) {
-                tally.add(Tally.Event.OLD_COLUMN, column.heading());
-                canvas.noteHeading(found.header(), layout.place(at),
+                events.add(UpdateEvents.Event.OLD_COLUMN, column.heading());
+                writer.noteHeading(found.header(), layout.place(at),
                         "The last run did not have this field, so these are earlier values.");
             }
         }
-        var notes = canvas.finish(layout::isOwn);
-        if (canvas.lostNotes() > 0) {
-            tally.add(Tally.Event.LOST_NOTES, Integer.toString(canvas.lostNotes()));
+        var notes = writer.finish(layout::isOwn);
+        if (writer.lostNotes() > 0) {
+            events.add(UpdateEvents.Event.LOST_NOTES, Integer.toString(writer.lostNotes()));
         }
         return new Written.Sheet(draft.tab(), found.grid().name(), draft.takesEdits(), layout.columns(), removed,
                 layout.otherHeadings(), notes, written);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Notes that are too many become the cells of a further sheet, which has the same rows and columns. Pure. */
+/** If a sheet has too many notes, they become the cells of a further sheet, which has the same rows and columns. Pure. */
 final class SourcesSheet {
     /** The time that LibreOffice takes to open a workbook grows with the square of its notes, and is minutes for 50,000. */
     static final int MAX_NOTES = 2_500;
@@ -38,7 +38,7 @@ final class SourcesSheet {
         return cell.mark() != Mark.NONE && cell.mark() != Mark.CONFIRMED;
     }
 
-    /** @param deleted the IDs of the columns that a person has deleted from the draft's sheet. They get no place here either */
+    /** @param deleted the IDs of the columns that a person has deleted from the draft's sheet. The sheet of sources lacks these columns too */
     static Draft of(Draft draft, String tab, Set<String> deleted) {
         var columns = draft.columns().stream().map(one -> deleted.contains(one.id()) ? one.asHidden() : one).toList();
         return changed(draft, tab, columns, false, cell -> cell.note().isEmpty()
@@ -46,7 +46,7 @@ final class SourcesSheet {
                 : new Content(Value.of(cell.note().replace('\n', ' ')), CellValue.GENERAL, cell.mark(), ""));
     }
 
-    /** Cells that are to check or corrected keep their notes, unless even these are too many. */
+    /** Only cells that are to check or corrected keep their notes. If these notes are still too many, they are removed as well. */
     static Draft withFewerNotes(Draft draft) {
         boolean none = hasMoreThanTheLimit(draft, true);
         return changed(draft, draft.tab(), draft.columns(), true,

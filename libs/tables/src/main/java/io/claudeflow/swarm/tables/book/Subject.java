@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What a row is about. This is a part of the stored format {@link Written}.
+ * The item and the element of a list that a row shows. This is a part of the stored format {@link Written}.
  *
- * @param content the SHA-256 of the item; empty: it is not known
- * @param element the {@link #digests} of the row's element of a list, after those of the elements around it; empty: the row is no element
+ * @param content the SHA-256 of the item; empty if it is not known
+ * @param element the {@link #digests} of the elements that contain the row's element, and then of that element; empty if the row shows no element
  * @param occurrences for each of these digests, how many equal elements come before its element
  */
 public record Subject(String content, String element, List<Integer> occurrences) {

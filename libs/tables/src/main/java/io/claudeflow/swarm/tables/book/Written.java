@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 record Written(List<Sheet> sheets) {
     /**
      * @param tab as in {@link Draft}
-     * @param name that the sheet had at the last update
+     * @param name the name that the sheet had at the last update
      * @param removed the IDs of the columns that a person has deleted
-     * @param otherHeadings those of the columns that people have added
+     * @param otherHeadings the headings of the columns that people have added
      * @param notes digests of the swarm's notes. LibreOffice does not keep the author of a note
      */
     record Sheet(String tab, String name, boolean takesEdits, List<Column> columns, Set<String> removed,
@@ -35,12 +35,12 @@ record Written(List<Sheet> sheets) {
     }
 
     /**
-     * @param owner is the same in all rows of an item, on all sheets
-     * @param values by column, as the swarm has last had them. Those that are absent at the end are empty
-     * @param typed by column, the values that come from a person
-     * @param answered whether it has the values of an answer
-     * @param confirmed whether the swarm has stored that a person has confirmed it
-     * @param deleted whether a person has deleted it
+     * @param owner identifies the item. It is the same in all rows of the item, on all sheets
+     * @param values the digests of the swarm's last values, by column. Empty values at the end are left out
+     * @param typed the values that a person has typed, by column
+     * @param answered whether the row has the values of an answer
+     * @param confirmed whether the swarm has stored a person's confirmation of the row
+     * @param deleted whether a person has deleted the row
      */
     record Row(String key, int owner, Subject subject, List<Digest> values, Map<Integer, Typed> typed, boolean answered,
             boolean confirmed, boolean deleted) {
@@ -64,9 +64,9 @@ record Written(List<Sheet> sheets) {
     enum State {
         /** Only the workbook has the value. */
         UNSTORED,
-        /** The table has had the value as a correction, so the cell follows the table again. */
+        /** The value was stored as a correction, so later updates may write the cell again. */
         STORED,
-        /** The item has changed since. */
+        /** The item has changed since the person typed the value. */
         OUTDATED
     }
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /** The widths and styles of the columns of a {@link Grid}. The file has them for ranges of columns, which it counts from 1. */
 final class ColumnSettings {
     private final Xml frame;
-    /** By their first columns. */
+    /** The ranges of columns, by the number of their first column. */
     private final NavigableMap<Integer, Xml> ranges = new TreeMap<>();
     private boolean changed;
 

@@ -22,7 +22,7 @@ public final class Grid {
     private final String part;
     private final Parts parts;
     private final SharedTexts texts;
-    /** All but the cells. */
+    /** The XML of the sheet without its cells. */
     private final Xml frame;
     private final NavigableMap<Integer, Row> rows;
     private @Nullable Notes notes;
@@ -56,7 +56,7 @@ public final class Grid {
         return rows.computeIfAbsent(index, _ -> new Row(Map.of()));
     }
 
-    /** The cell keeps its style. A text is never taken for a formula, a number or a date. */
+    /** Sets the value of a cell, which keeps its style. A text is never interpreted as a formula, a number or a date. */
     public void set(Row row, int column, Value value) {
         if (row.hasFormula(column) || !row.value(column).sameAs(value)) {
             valuesChanged = true;
@@ -65,13 +65,13 @@ public final class Grid {
         }
     }
 
-    /** Replaces all cells by texts in the first column. They are no shared strings, which would pile up with each change. */
+    /** Replaces all cells by texts in the first column. The texts are not stored as shared strings, which would pile up with each change. */
     public void replaceAll(List<String> lines) {
         rows.clear();
         lines.forEach(line -> row(rows.size()).put(0, new Row.Cell(0, Value.of(line), -1, null)));
     }
 
-    /** Adds the indexes of the shared strings that its cells have. */
+    /** Adds the indexes of the shared strings that the sheet's cells use. */
     void addSharedTexts(BitSet used) {
         for (var row : rows.values()) {
             IntStream.range(0, row.width())
@@ -92,7 +92,7 @@ public final class Grid {
         return notes;
     }
 
-    /** Returns the formula of a cell as it would be in another row. The result is empty if it has none, or an array formula. */
+    /** Returns the formula of a cell as it would be in another row. The result is empty if the cell has no formula, or an array formula. */
     public Optional<String> formula(int row, int column, int inRow) {
         return Optional.ofNullable(rows.get(row))
                 .flatMap(cells -> cells.cell(column).formula())
@@ -112,7 +112,7 @@ public final class Grid {
                 .anyMatch(merged -> References.Area.of("", merged.get("ref")).contains(row, column));
     }
 
-    /** The style of the cells in that column that the file does not have. */
+    /** Returns the style that applies in a column wherever the file has no cell. */
     public int columnStyle(int column) {
         return columns().style(column);
     }
@@ -143,14 +143,14 @@ public final class Grid {
     void extendFilter(int header, int lastRow, int lastColumn) {
         frame.child("autoFilter").ifPresent(filter -> extend(filter, header, lastRow, lastColumn));
         var tables = parts.related(part, "table");
-        // A second table could be in the way.
+        // With several Excel tables on the sheet, one could overlap another if it grew.
         for (var table : tables.size() == 1 ? List.of(parts.tree(tables.getFirst())) : List.<Xml>of()) {
             var area = References.Area.of("", table.get("ref"));
             var added = IntStream.rangeClosed(area.last().column() + 1, lastColumn)
                     .mapToObj(row(header)::value)
                     .toList();
             var columns = table.ensure("tableColumns");
-            // Excel takes a table for damaged unless its columns have different texts as their names.
+            // Excel considers a table damaged unless the names of its columns are distinct texts.
             boolean named = added.stream().allMatch(heading -> heading.kind() == Value.Kind.TEXT) && IntStream
                     .rangeClosed(area.first().column(), lastColumn)
                     .mapToObj(column -> row(header).value(column).text().toLowerCase(Locale.ROOT))
@@ -184,7 +184,7 @@ public final class Grid {
         return frame.child("autoFilter").map(filter -> References.Area.of("", filter.get("ref")));
     }
 
-    /** Adapts its references to new rows on this sheet or another one. */
+    /** Adapts the references of this sheet to new rows on any sheet. */
     void apply(Growth growth) {
         boolean own = growth.sheet().equals(name);
         rows.forEach((index, row) -> row.formulaCells().forEach(cell -> {
@@ -217,7 +217,7 @@ public final class Grid {
         }
     }
 
-    /** LibreOffice would show the stored results, although the cells behind them have changed. */
+    /** Removes the stored results of formulas. LibreOffice would show these results, although the cells that the formulas use have changed. */
     void dropResults() {
         rows.values().stream().flatMap(Row::formulaCells).forEach(cell -> {
             cell.remove(child -> !child.is("f"));

@@ -11,7 +11,7 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** Reads the XML of one sheet: its cells into rows, and all else into a tree. */
+/** Reads the XML of one sheet. The cells become rows, and all other elements become a tree. */
 final class GridReader {
     private static final Set<String> PLAIN_ATTRIBUTES = Set.of("r", "s", "t");
     /** Estimates of the heap, in bytes. */
@@ -37,7 +37,7 @@ final class GridReader {
         return rows;
     }
 
-    /** Returns the sheet without its cells. It stops after that many rows. */
+    /** Returns the XML of the sheet without its cells. It reads at most {@code maxRows} rows. */
     Xml read(String part, int maxRows) {
         try (var in = parts.open(part)) {
             var reader = Xml.reader(in);
@@ -124,7 +124,7 @@ final class GridReader {
         };
     }
 
-    /** Excel stores a filled-down formula once. Each cell gets its own, because new rows can change them in different ways. */
+    /** Excel stores a filled-down formula once. Each cell gets its own copy, because new rows can change the copies in different ways. */
     private void unshare(Xml formula, int row, int column) {
         if (!formula.text().isEmpty()) {
             sharedFormulas.put(formula.get("si"), new SharedFormula(formula.text(), row, column));

@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * New rows at the end of a table, and what they mean for references to its sheet. A range over all of its rows also covers the new ones.
+ * New rows at the end of a table, and their effect on references to the table's sheet. A range that covers all rows of the table is extended to the new
+ * rows.
  *
- * @param header the row above the first one of the table
+ * @param header the row above the first row of the table
  * @param last the last row of the table so far
- * @param inserted whether the rows below it move down
+ * @param inserted whether the rows below the table move down
  */
 public record Growth(String sheet, int header, int last, int added, boolean inserted) {
     private static final List<String> FORMULAS = List.of("f", "formula", "formula1", "formula2", "definedName",
@@ -19,7 +20,7 @@ public record Growth(String sheet, int header, int last, int added, boolean inse
         /** In a row of the table, where a range with a relative end belongs to that row. */
         IN_A_ROW,
         OUTSIDE,
-        /** It names cells that only move, such as merged ones. */
+        /** The text names cells that move but do not grow, such as merged cells. */
         PLACE
     }
 

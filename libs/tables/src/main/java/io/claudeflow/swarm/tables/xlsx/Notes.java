@@ -71,7 +71,7 @@ public final class Notes {
         return List.copyOf(comments.keySet());
     }
 
-    /** Empty: the cell has no note. */
+    /** Returns the text of a cell's note; empty if the cell has none. */
     public String get(At cell) {
         var comment = comments.get(cell);
         return comment == null ? "" : SharedTexts.textOf(comment.ensure("text"));
@@ -100,7 +100,7 @@ public final class Notes {
         boxes = movedBoxes;
     }
 
-    /** @param firstBlock differs for each sheet */
+    /** @param firstBlock the first block of shape IDs, which differs for each sheet */
     void save(int firstBlock) {
         if (changed) {
             saveTexts();

@@ -40,8 +40,8 @@ final class Parts {
     }
 
     /**
-     * @param zip null: the workbook is new
-     * @param heap how many bytes all that is read may take
+     * @param zip null if the workbook is new
+     * @param heap how many bytes of the heap all parts that are read may take together
      */
     Parts(@Nullable ZipFile zip, long heap) {
         this.zip = zip;
@@ -56,7 +56,10 @@ final class Parts {
         }
     }
 
-    /** Counts heap that is taken, or given back. An exhausted heap would end the command. */
+    /**
+     * Counts bytes of the heap as taken, or as given back if the number is negative. The limit keeps a large workbook from exhausting the heap, which
+     * would end the command.
+     */
     void charge(long bytes) {
         heapLeft -= bytes;
         if (heapLeft < 0) {
@@ -90,7 +93,7 @@ final class Parts {
         }
     }
 
-    /** The tree is written back, with all changes to it. */
+    /** Returns a part as a tree. All changes to the tree are written back into the file. */
     Xml tree(String name) {
         var tree = trees.get(name);
         if (tree == null) {
@@ -117,9 +120,9 @@ final class Parts {
     }
 
     /**
-     * Adds a part and a relationship to it, and returns the ID of that.
+     * Adds a part and a relationship to it, and returns the ID of the relationship.
      *
-     * @param source empty: the package itself
+     * @param source the part that has the relationship; empty for the package itself
      * @param pattern the name, with %s in place of a number if there can be several
      * @param kind the last word of the relationship's type
      * @param type the content type, after {@code application/vnd.openxmlformats-officedocument.}

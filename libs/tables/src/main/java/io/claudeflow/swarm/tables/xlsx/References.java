@@ -54,7 +54,7 @@ final class References {
         }
     }
 
-    /** @param sheet without quotation marks; empty: the formula's own */
+    /** @param sheet the sheet's name without quotation marks; empty for the sheet that has the formula */
     record Area(String sheet, Corner first, Corner last, boolean isRange) {
         static Area of(String sheet, String text) {
             int colon = text.indexOf(':');

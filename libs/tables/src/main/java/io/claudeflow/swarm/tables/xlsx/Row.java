@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 public final class Row {
     private static final Cell ABSENT = new Cell(0, Value.EMPTY, -1, null);
 
-    /** Its height, its style and whether it is hidden. */
+    /** The row's height, its style, and whether it is hidden. */
     private final Map<String, String> attributes;
     private Cell[] cells = {};
 
     /**
-     * @param shared the index of its text among the shared strings, or -1
-     * @param element its XML, if it has more than a value, such as a formula
+     * @param shared the index of the cell's text among the shared strings, or -1
+     * @param element the cell's XML, if the cell has more than a value, such as a formula
      */
     record Cell(int style, Value value, int shared, @Nullable Xml element) {
         Optional<Xml> formula() {
@@ -31,12 +31,12 @@ public final class Row {
         this.attributes = attributes;
     }
 
-    /** No cell lies in this column or after it. */
+    /** Returns the index after the last column in which the row has a cell. */
     public int width() {
         return cells.length;
     }
 
-    /** Of a formula, this is the stored result. A column below 0 is empty. */
+    /** Returns the value of a cell, which for a formula is its stored result. A negative column gives an empty value. */
     public Value value(int column) {
         return cell(column).value();
     }
@@ -53,7 +53,7 @@ public final class Row {
         return value(column).isEmpty() && !hasFormula(column);
     }
 
-    /** Whether the file has the cell, if only for its style. */
+    /** Whether the file has the cell, even if the cell has only a style. */
     public boolean has(int column) {
         return column >= 0 && column < cells.length && !ABSENT.equals(cells[column]);
     }

@@ -25,7 +25,7 @@ final class SharedTexts {
     private final Parts parts;
     private final String name;
     private final List<Value> values = new ArrayList<>();
-    /** Only texts without a formatting of their own. */
+    /** The indexes of the texts that have no formatting of their own. */
     private final Map<String, Integer> indexes = new HashMap<>();
     private final int stored;
     private final BitSet erased = new BitSet();
@@ -98,7 +98,7 @@ final class SharedTexts {
         });
     }
 
-    /** Empties the other texts of the file. No cell may get a text afterwards. */
+    /** Empties the shared strings that are not used. No cell may get a text afterwards. */
     void keepOnly(BitSet used) {
         erased.set(0, stored);
         erased.andNot(used);

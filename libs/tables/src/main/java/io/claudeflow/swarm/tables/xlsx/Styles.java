@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.poi.ss.usermodel.BuiltinFormats;
 
-/** The styles of a workbook's cells, by their indexes. A style is never changed: a cell gets another one that differs in one respect. */
+/** The styles of a workbook's cells, by their indexes. A style is never changed. Instead, a cell gets another style that differs in one property. */
 public final class Styles {
     static final String BLANK = """
             <styleSheet xmlns="%s"><fonts count="1"><font><sz val="11"/><name val="Calibri"/><family val="2"/></font></fonts>\
@@ -42,7 +42,7 @@ public final class Styles {
         int id = styles.get(style).number("numFmtId", 0);
         var code = formats.getOrDefault(id, Objects.toString(BuiltinFormats.getBuiltinFormat(id), CellValue.GENERAL));
         if (code.startsWith("reserved-")) {
-            // These are the dates of East Asia.
+            // These built-in formats are East Asian date formats.
             return "yyyy-mm-dd";
         }
         return code.equalsIgnoreCase(CellValue.GENERAL) ? CellValue.GENERAL : code;
@@ -102,7 +102,7 @@ public final class Styles {
         });
     }
 
-    /** Adds the element to that list unless it is there. */
+    /** Adds the element to the list unless the list has an equal element, and returns its index. */
     private int indexIn(String list, Xml element) {
         var parent = root.ensure(list);
         var known = parent.children().toList();

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * What a cell holds. A date is a number.
  *
- * @param text of a truth value, {@code true} or {@code false}
+ * @param text the value as a text. A truth value is {@code true} or {@code false}
  */
 public record Value(Kind kind, String text) {
     public static final Value EMPTY = new Value(Kind.EMPTY, "");

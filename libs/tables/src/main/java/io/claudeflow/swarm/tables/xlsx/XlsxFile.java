@@ -57,7 +57,7 @@ public final class XlsxFile implements Closeable {
         return new XlsxFile(null, parts);
     }
 
-    /** @param heap how many bytes its content may take */
+    /** @param heap how many bytes of the heap the workbook may take */
     public static XlsxFile open(Path file, long heap) throws IOException {
         ZipFile zip;
         try {
@@ -86,7 +86,7 @@ public final class XlsxFile implements Closeable {
         return workbook.child("workbookPr").filter(settings -> settings.isSet("date1904")).isPresent();
     }
 
-    /** Whether it has a signature or tracked changes, which no longer fit after a change by this class. */
+    /** Whether the workbook has a signature or tracked changes, which become invalid when this class changes it. */
     public boolean isSignedOrTracked() {
         return !parts.related("", "origin").isEmpty() || !parts.related(main, "revisionHeaders").isEmpty();
     }
@@ -125,9 +125,9 @@ public final class XlsxFile implements Closeable {
     }
 
     /**
-     * Appends a sheet. If the name is taken, it gets a number.
+     * Appends a sheet. If the name is taken, a number is added to it.
      *
-     * @param veryHidden whether Excel does not even offer to show it
+     * @param veryHidden whether Excel does not even offer to show the sheet
      */
     public Grid addSheet(String wanted, boolean veryHidden) {
         var name = cut(wanted, MAX_NAME_CHARS);
@@ -168,7 +168,7 @@ public final class XlsxFile implements Closeable {
                 .forEach(name -> growth.apply(parts.tree(name), ""));
     }
 
-    /** Extends the filter of a sheet to that row and column, if it has one with its headings in that row. */
+    /** Extends the filter of a sheet to the last row and column, if the sheet has a filter whose headings are in the row {@code header}. */
     public void extendFilter(Grid grid, int header, int lastRow, int lastColumn) {
         grid.extendFilter(header, lastRow, lastColumn);
         grid.filter().ifPresent(area -> {
@@ -185,7 +185,7 @@ public final class XlsxFile implements Closeable {
         });
     }
 
-    /** A text that no cell has any more must not stay in the file, where nobody sees it. */
+    /** Erases the shared strings that no cell uses any more. Otherwise a deleted text would stay in the file unnoticed. */
     private void eraseUnusedTexts() {
         var used = new BitSet();
         for (var name : sheets()) {
@@ -210,7 +210,7 @@ public final class XlsxFile implements Closeable {
                 }
                 parts.replace(part, grid::write);
             } else if (recalculate) {
-                // One at a time, so that they need not fit into the heap together.
+                // The parts are changed one at a time, so that they need not fit into the heap together.
                 parts.replace(part, xml -> {
                     long before = parts.heapLeft();
                     var other = peek(name, Integer.MAX_VALUE);
@@ -221,7 +221,7 @@ public final class XlsxFile implements Closeable {
                 });
             }
         }
-        // Excel takes a workbook for damaged if this list has a cell without a formula, and rebuilds it if it is absent.
+        // Excel considers a workbook damaged if the calculation chain has a cell without a formula, and rebuilds a chain that is absent.
         parts.remove(main, "calcChain");
         if (recalculate) {
             workbook.ensure("calcPr", "oleSize", "customWorkbookViews", "pivotCaches", "smartTagPr", "smartTagTypes",

@@ -38,7 +38,7 @@ final class Xml {
         var factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_COALESCING, true);
-        // These limits also count each escaped quotation mark. Without a DTD, there are no other entities.
+        // These limits also count each escaped quotation mark. Lifting them is safe, because a document without a DTD has no other entities.
         factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
         factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
         return factory;
@@ -57,7 +57,7 @@ final class Xml {
         return read(reader);
     }
 
-    /** Parses a text of this program. */
+    /** Parses a constant of this program. */
     static Xml of(String constant) {
         try {
             return parse(constant);
@@ -66,7 +66,7 @@ final class Xml {
         }
     }
 
-    /** Reads only the tag at which the reader is. */
+    /** Reads only the start tag at the reader's position. */
     static Xml startTag(XMLStreamReader reader) {
         var element = new Xml(qualified(reader.getPrefix(), reader.getLocalName()));
         for (int at = 0; at < reader.getNamespaceCount(); at++) {
@@ -81,7 +81,7 @@ final class Xml {
         return element;
     }
 
-    /** Reads the element at whose start the reader is. */
+    /** Reads the whole element that starts at the reader's position. */
     static Xml read(XMLStreamReader reader) throws XMLStreamException {
         var element = startTag(reader);
         while (reader.next() != XMLStreamConstants.END_ELEMENT) {
@@ -98,7 +98,7 @@ final class Xml {
         return prefix == null || prefix.isEmpty() ? local : prefix + ":" + local;
     }
 
-    /** With its prefix. */
+    /** Returns the element's name with its prefix. */
     String name() {
         return name;
     }
@@ -111,7 +111,7 @@ final class Xml {
         return attributes;
     }
 
-    /** Empty if it is absent. */
+    /** Returns the value of an attribute; empty if the attribute is absent. */
     String get(String attribute) {
         return attributes.getOrDefault(attribute, "");
     }
@@ -124,7 +124,7 @@ final class Xml {
         return get(attribute).equals("1") || get(attribute).equals("true");
     }
 
-    /** The ID of the relationship that it names, whatever prefix that attribute has. */
+    /** Returns the ID of the relationship that the element names, whatever prefix the attribute has. */
     String relationship() {
         return attributes.keySet().stream().filter(key -> key.endsWith(":id")).findFirst().map(this::get).orElse("");
     }
@@ -156,7 +156,10 @@ final class Xml {
         return Optional.empty();
     }
 
-    /** Returns that child. If it is absent, it is added before the first of the elements that the schema has after it. */
+    /**
+     * Returns the child with this local name. If the child is absent, it is added before the first of the {@code later} elements, which the schema puts
+     * after it.
+     */
     Xml ensure(String local, String... later) {
         return child(local).orElseGet(() -> {
             int at = 0;
@@ -170,7 +173,7 @@ final class Xml {
         });
     }
 
-    /** This element and all inside it. */
+    /** Returns this element and all its descendants. */
     Stream<Xml> all() {
         return Stream.concat(Stream.of(this), children().flatMap(Xml::all));
     }
@@ -183,7 +186,7 @@ final class Xml {
         content.removeIf(one -> one instanceof Xml child && unwanted.test(child));
     }
 
-    /** Its own text, without that of its children. */
+    /** Returns the element's own text, without the text of its children. */
     String text() {
         return content.size() == 1 && content.getFirst() instanceof String only
                 ? only

@@ -12,12 +12,12 @@ public record AnswerPart(Key key, String pointer, AnswerSchema schema, Cell cell
     /**
      * Names the values at the same place of all answers.
      *
-     * @param fields those that lead to the values. An answer that is no object has none
+     * @param fields the fields that lead to the values; empty for an answer that is no object
      * @param path the JSON pointer of the values, with a star in place of each index
      */
     public record Key(List<String> fields, String path) {
         public static final Key PLAIN = new Key(List.of(), "");
-        /** The records of a file that has several. Their fields are named as those of a whole answer are. */
+        /** The key of the records of a file that has several records. Their fields are named like the fields of a whole answer. */
         public static final Key RECORDS = new Key(List.of(), "/" + AnswerSchema.RECORDS);
 
         public Key child(String field) {

@@ -21,9 +21,9 @@ public record AnswerSchema(JsonNode root, List<JsonNode> alternatives) {
     public static final String ORDERED_TITLE = "Ordered columns";
     /** The title of the schema of {@link #ofRecords}. */
     public static final String RECORDS_TITLE = "Records of one file";
-    /** It is part of the key of each kept answer, so a change makes users pay again. */
+    /** This text is part of the key of each kept answer, so a change makes users pay again. */
     private static final String RECORDS_DESCRIPTION = "One element for each record in the item, such as an invoice, in their order. A record may have several pages.";
-    /** The only field of such an answer. */
+    /** The only field of an answer that lists records. */
     public static final String RECORDS = "records";
     /** Returns the schema of an answer that lists the records of one file. The table gives each record a row, as if it were a whole answer. */
     public static ObjectNode ofRecords(JsonNode record) {
@@ -95,12 +95,12 @@ public record AnswerSchema(JsonNode root, List<JsonNode> alternatives) {
                 : List.of();
     }
 
-    /** Whether it is the schema of {@link #ofRecords}. */
+    /** Whether this is a schema that {@link #ofRecords} has made. */
     public boolean hasRecords() {
         return values("title").anyMatch(title -> title.asText().equals(RECORDS_TITLE));
     }
 
-    /** Whether it says that the value may be an array. */
+    /** Whether the schema says that the value may be an array. */
     public boolean describesArray() {
         return values("items").findAny().isPresent() || types().contains("array");
     }
@@ -109,7 +109,7 @@ public record AnswerSchema(JsonNode root, List<JsonNode> alternatives) {
         return values("format").anyMatch(format -> format.asText().equals("date"));
     }
 
-    /** Whether it names that type, or none. */
+    /** Whether the schema names this type, or names no type at all. */
     public boolean allows(String type) {
         var types = types();
         return types.isEmpty() || types.contains(type);

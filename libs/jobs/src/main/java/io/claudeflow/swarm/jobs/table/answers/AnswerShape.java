@@ -9,7 +9,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What all answers together have at one place: single values, the fields of objects, or a list. What a workbook could not show better stays JSON. */
+/**
+ * The structure that all answers together have at one path: single values, the fields of objects, or a list. A structure that does not fit into columns
+ * and sheets is shown as JSON.
+ */
 public final class AnswerShape {
     /** An object with more fields is a map whose keys are data. */
     private static final int MAX_FIELDS = 500;
@@ -24,7 +27,7 @@ public final class AnswerShape {
     private boolean hasSingleValue;
     private boolean staysJson;
 
-    /** What is left for one workbook. */
+    /** How many further columns and sheets one workbook may get. */
     public static final class Room {
         private int describedFields = 5000;
         private int columns = 4000;
@@ -57,9 +60,9 @@ public final class AnswerShape {
     }
 
     /**
-     * Adds what no answer has, so that the columns and sheets are the same in each run.
+     * Adds the fields and lists of the schema that no answer has, so that the columns and sheets are the same in each run.
      *
-     * @param above the schemas around this place. One that contains itself is followed only as far as the answers go
+     * @param above the schemas that contain this path. A schema that contains itself is followed only as deep as the answers go
      */
     public void describe(AnswerSchema schema, List<JsonNode> above, Room room) {
         if (staysJson || count == 0
@@ -77,7 +80,7 @@ public final class AnswerShape {
         }
     }
 
-    /** Takes the room for its columns and sheets, and keeps as JSON what does not fit. */
+    /** Subtracts the columns and sheets of this shape from the room. Whatever does not fit is shown as JSON. */
     public void fit(Room room) {
         if (fields.size() > room.columns || element != null && room.sheets == 0) {
             keepAsJson();
@@ -120,25 +123,25 @@ public final class AnswerShape {
         return fields.isEmpty() && element == null;
     }
 
-    /** Whether it has values that no column or sheet inside it shows. */
+    /** Whether this shape has values that none of its inner columns or sheets shows. */
     boolean needsColumn() {
         return hasSingleValue || isLeaf();
     }
 
-    /** The places that need a column in the sheet of this one. */
+    /** Returns the shapes that need a column in the sheet of this shape. */
     public Stream<AnswerShape> columns() {
         return Stream.concat(needsColumn() ? Stream.of(this) : Stream.empty(),
                 fields.values().stream().flatMap(AnswerShape::columns));
     }
 
-    /** The elements of all lists at and inside this place. */
+    /** Returns the shapes of the elements of all lists at and inside this shape. */
     public Stream<AnswerShape> lists() {
         return Stream.concat(
                 Stream.ofNullable(element).flatMap(own -> Stream.concat(Stream.of(own), own.lists())),
                 fields.values().stream().flatMap(AnswerShape::lists));
     }
 
-    /** A value with its place. */
+    /** A value with its shape. */
     public record Placed(AnswerShape shape, AnswerPart part) {}
 
     /** Passes on the values of a part that belong to its own row, and the elements of its lists, which have rows of their own. */

@@ -50,7 +50,7 @@ public record Explode(String field) {
         return given() && key.name().equals(field);
     }
 
-    /** Chooses the field that is the list, or else the one that leads to it. A name may contain dots, so the longest one that fits is taken. */
+    /** Chooses the field that is the list, or else the field that leads to the list. A name may contain dots, so the longest name that fits is taken. */
     public <T> Optional<T> next(List<T> fields, Function<T, Key> keyOf) {
         return fields.stream().filter(one -> {
             var key = keyOf.apply(one);
@@ -78,7 +78,7 @@ public record Explode(String field) {
         }
     }
 
-    /** @param lenient whether an object without known fields counts as one that has the list */
+    /** @param lenient whether an object without known fields is assumed to have the list */
     private boolean fits(AnswerSchema schema, Key key, boolean lenient) {
         if (names(key)) {
             return schema.allows("array");
@@ -90,7 +90,7 @@ public record Explode(String field) {
                         .isPresent();
     }
 
-    /** A path passes through a list as if it were its element. */
+    /** Returns the schema of the elements if this is a list, because a path names no indexes. */
     private static AnswerSchema holder(AnswerSchema schema) {
         return schema.fields().isEmpty() && !schema.element().fields().isEmpty() ? schema.element() : schema;
     }
@@ -128,7 +128,7 @@ public record Explode(String field) {
                 : part.isObject() && next(part.fields(), AnswerPart::key).filter(this::reaches).isPresent();
     }
 
-    /** Without a schema, a wrong name shows only in the answers. */
+    /** Returns a warning if no answer has the list. Without a schema, only the answers reveal a wrong name. */
     public Optional<String> warning(List<JsonNode> runs) {
         Supplier<Stream<String>> answers = () -> runs.stream()
                 .map(run -> run.path("result").asText())

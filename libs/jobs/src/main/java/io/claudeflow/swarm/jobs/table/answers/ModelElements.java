@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the elements of the lists in a run's answer by their values, as the model gave them. Such a name stays the same if a person corrects a value, or if
- * another answer has the element at another position, or its fields in another order. It is stored with corrections and in workbooks, so it must not change.
+ * Names the elements of the lists in a run's answer by their values, as the model gave them. Such a name stays the same if a person corrects a value, if
+ * another answer has the element at another position, or if it has the fields in another order. The names are stored with corrections and in workbooks,
+ * so their form must not change.
  */
 public final class ModelElements {
     private static final ObjectMapper JSON = new ObjectMapper()
@@ -33,7 +34,10 @@ public final class ModelElements {
         this.run = run;
     }
 
-    /** Returns one line of JSON for each element that the pointer passes or names, the outermost first. Empty: it leads into no list. */
+    /**
+     * Returns one line of JSON for each element that the pointer passes or names, the outermost first. The text is empty if the pointer leads into no
+     * list.
+     */
     public String at(String pointer) {
         var lines = new StringJoiner("\n");
         walk(pointer, (step, passed, element) -> {
@@ -62,7 +66,7 @@ public final class ModelElements {
     }
 
     private interface Visitor {
-        /** @param element null: the step is to a field */
+        /** @param element null if the step leads to a field */
         void visit(String step, String passed, @Nullable JsonNode element);
     }
 
@@ -92,7 +96,7 @@ public final class ModelElements {
         return answer;
     }
 
-    /** An object has its fields in the order of their names, and none that is null, empty or a list. */
+    /** Sorts the fields of an object by their names, and leaves out the fields that are null, empty or a list. */
     private static JsonNode canonical(JsonNode value) {
         if (value.isNumber()) {
             var number = value.decimalValue().stripTrailingZeros();

@@ -65,7 +65,7 @@ public final class SchemaFields implements Fields {
                 && !(value.isTextual() && field.types().contains(type(present)))) {
             return Optional.of(value);
         }
-        // A command line has only texts, so the type of the model's value goes first among several.
+        // A value from the command line is always a text. If the schema allows several types, the type of the model's value is tried first.
         return Optional.of(type(present))
                 .filter(field.types()::contains)
                 .flatMap(type -> as(type, value))

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The file whose place a table is about to take. */
+/** The existing file that a table is about to replace. */
 final class EarlierFile {
     private static final String COPY = ".swarm-copy-";
     private static final Pattern COPY_NAME = Pattern
@@ -49,7 +49,10 @@ final class EarlierFile {
         return List.of(attributes.size(), attributes.lastModifiedTime(), String.valueOf(attributes.fileKey()));
     }
 
-    /** A rename would replace it all the same, and root may write any file. */
+    /**
+     * Whether the file's permissions forbid writing. This needs its own check, because a rename replaces such a file anyway, and root may write any
+     * file.
+     */
     static boolean isReadOnly(Path file) {
         try {
             return !PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).contains("w")
@@ -59,7 +62,7 @@ final class EarlierFile {
         }
     }
 
-    /** A private file stays private, and a team's file stays the team's. */
+    /** Gives the new file the permissions, the group and the owner of the earlier file. */
     static void passOnAccess(Path earlier, Path written) throws IOException {
         var access = Files.readAttributes(earlier, PosixFileAttributes.class);
         var view = Files.getFileAttributeView(written, PosixFileAttributeView.class);
@@ -68,7 +71,7 @@ final class EarlierFile {
             view.setGroup(access.group());
             view.setOwner(access.owner());
         } catch (FileSystemException notAllowed) {
-            // Only a member may choose a group, and only root an owner.
+            // Only a member of a group may give a file to that group, and only root may change the owner.
         }
     }
 
@@ -101,7 +104,10 @@ final class EarlierFile {
         }
     }
 
-    /** Whether an item that has an answer in this CSV or JSON Lines file has none in the new one. That many columns name an item. */
+    /**
+     * Whether an item that has an answer in this CSV or JSON Lines file has no answer in the new file. The first {@code nameColumns} columns identify an
+     * item.
+     */
     boolean hasAnswersThatAreNotIn(Path written, int nameColumns) throws IOException {
         if (Math.max(Files.size(path), Files.size(written)) > MAX_COMPARED_BYTES) {
             return true;
@@ -147,7 +153,7 @@ final class EarlierFile {
         return StandardCharsets.US_ASCII.encode(FileVersion.of(file).digest());
     }
 
-    /** Copies the file to a name beside it that no file has. */
+    /** Copies the file to an unused name in the same folder. */
     Path keep() throws IOException {
         var name = String.valueOf(path.getFileName());
         int dot = name.lastIndexOf('.') < 0 ? name.length() : name.lastIndexOf('.');

@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 /**
  * A file for the table of a task's items. Its extension chooses the format.
  *
- * @param replaces whether the table may take the place of an existing file
- * @param redone whether the command has asked for a new answer for the item or the subtask with a name, so that a workbook takes that answer
+ * @param replaces whether the table may replace an existing file
+ * @param redone accepts the names of the items and subtasks for which the caller has asked for a new answer, so that a workbook takes that answer
  */
 public record TableFile(Path path, boolean replaces, Predicate<String> redone) {
     /** With this name, a terminal gets aligned columns, and a pipe gets CSV. */
@@ -112,7 +112,7 @@ public record TableFile(Path path, boolean replaces, Predicate<String> redone) {
                 listener.warn(path
                         + " stays as it is, because no item has an answer; to see why, run: swarm task items " + task);
             } else {
-                // A link stays a link.
+                // If the path is a symbolic link, the file behind it is replaced, and the link stays.
                 return new TableSave(table, path, path.toRealPath()).replace(store, listener);
             }
             return false;

@@ -54,7 +54,8 @@ final class TableLock implements Closeable {
                     }
                     var _ = channel.lock();
                 }
-                // The holder before has deleted this file and then written a byte to it, unless the name still has that byte.
+                // A holder of the lock deletes the lock file, and then writes a byte to it. So a channel with a byte belongs to a deleted file, unless
+                // the file under that name has the byte too.
                 if (channel.size() == 0 || file.toFile().length() > 0) {
                     return channel.truncate(0);
                 }
@@ -75,12 +76,12 @@ final class TableLock implements Closeable {
         }
     }
 
-    /** A colleague who may write to the folder needs the lock too. */
+    /** Lets others use the lock file, because a colleague who may write to the folder needs the lock too. */
     private static void share(Path file) {
         try {
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
         } catch (IOException notTheOwner) {
-            // Its owner has shared it.
+            // The file belongs to another user, whose command has shared it already.
         }
     }
 
@@ -90,7 +91,7 @@ final class TableLock implements Closeable {
             Files.delete(file);
             var _ = channel.write(ByteBuffer.allocate(1));
         } catch (IOException notDeleted) {
-            // The table is written, and the next command can use the same file.
+            // The table is written, and the next command can reuse the lock file that is left.
         } finally {
             IN_PROCESS.unlock();
         }

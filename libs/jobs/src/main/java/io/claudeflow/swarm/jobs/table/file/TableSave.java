@@ -27,7 +27,7 @@ final class TableSave {
     private final Path path;
     private final TableFormat format;
     private final Path target;
-    /** Nobody can have left a link with this name, and two commands do not share it. */
+    /** The temporary file. Its name is random, so nobody can have planted a link under that name, and no other command uses it. */
     private final Path partial;
     private final List<String> notices = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
@@ -105,7 +105,7 @@ final class TableSave {
         } catch (NotUpdatableException e) {
             reasonForCopy = e.getMessage();
         } catch (RuntimeException e) {
-            // Any program may have saved it, so a reference or a number in it can be malformed.
+            // Any program may have saved the workbook, so a reference or a number in it can be malformed.
             reasonForCopy = "it has something that the swarm cannot read: " + e.getMessage();
         }
         if (updated) {
@@ -115,7 +115,7 @@ final class TableSave {
         }
     }
 
-    /** Returns what a file that is not updated has, and the new one lacks, or null. */
+    /** For a file that is replaced as a whole, returns what the earlier file has and the new file lacks, or null if nothing is lost. */
     private @Nullable String lossIn(EarlierFile earlier) throws IOException {
         if (!earlier.isReplaceableBy(partial)) {
             return "the swarm has not written it, or it was changed since";

@@ -11,7 +11,7 @@ final class WorkbookSize {
     /** What a cell takes of the whole heap without its text, as measured with 100,000 rows. */
     private static final int CELL_BYTES = 350;
     private static final int BYTES_PER_CHAR = 3;
-    /** The item, its phase, one value and the error. */
+    /** Every table has at least four columns: the item, its phase, one value and the error. */
     private static final int FEWEST_COLUMNS = 4;
     private static final int SAMPLED_ROWS = 200;
 

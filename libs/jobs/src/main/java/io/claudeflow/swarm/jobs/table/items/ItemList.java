@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
 /**
  * The items of a new task.
  *
- * @param names as the task lists them
- * @param data the entries of the upload {@code spec.each.data}; empty: the names are all there is
- * @param documents the data is instead the task's input, and has a file for each name
- * @param duplicates the further files of that input
+ * @param names the names of the items, as the task lists them
+ * @param data the entries of the upload {@code spec.each.data}; empty if the items consist of their names alone
+ * @param documents whether the data is the task's input instead, with a file for each name
+ * @param duplicates the files of that input that have the same content as an item
  */
 public record ItemList(List<String> names, NavigableMap<String, FileVersion> data, boolean documents,
         Duplicates duplicates) {
@@ -62,7 +62,7 @@ public record ItemList(List<String> names, NavigableMap<String, FileVersion> dat
     /**
      * Some rows of a table. The other arguments are as in {@link InputTable}.
      *
-     * @param rows by their numbers, in their order
+     * @param rows the rows by their numbers, in their order
      */
     public static ItemList ofRows(Map<String, FileVersion> rows, Map<String, String> columns, boolean semicolons,
             List<String> typedRows) {
@@ -95,7 +95,7 @@ public record ItemList(List<String> names, NavigableMap<String, FileVersion> dat
         return list;
     }
 
-    /** That many names at equal distances, because the first rows of a sorted table are seldom typical. */
+    /** Returns that many names at equal distances, because the first rows of a sorted table are seldom typical. */
     public List<String> sample(int count) {
         return count >= names.size()
                 ? names

@@ -10,7 +10,7 @@ import java.util.Locale;
 
 /** A task that runs only some of the items. */
 public record Sample(int size, int total) {
-    /** What all items would take, by the status of that task. */
+    /** Returns lines that estimate the tokens and the cost of all items from the status of the sample's task. */
     public List<String> projection(TaskStatus status, List<JsonNode> runs) {
         var usage = status.usage();
         var reuse = status.reuse();

@@ -34,12 +34,12 @@ final class AnswerCells {
     private final AnswerPart answer;
 
     /**
-     * @param parts one for each cell. The rows of an item share those that they repeat
-     * @param pointer of the row's element; empty: the row is no element of a list
+     * @param parts one part for each cell. The rows of an item share the parts that they repeat
+     * @param pointer the JSON pointer of the row's element; empty if the row is no element of a list
      */
     record Row(List<AnswerPart> parts, String pointer) {}
 
-    /** @param position of the run among the results */
+    /** @param position the index of the run among the results */
     AnswerCells(ItemResults results, int position) {
         this.position = position;
         run = results.runs().get(position);
@@ -48,7 +48,7 @@ final class AnswerCells {
         elements = new ModelElements(run);
         lookup = Lookup.of(run.at("/sources/status").asText());
         // If only some line items of a document were not found, its other rows are not to check.
-        // Shortened sources begin with the values that were not found, so those are complete if a found one follows.
+        // A shortened list of sources begins with the values that were not found. If it also has a value that was found, it therefore lacks no mark.
         hasAllMarks = lookup == Lookup.TO_CHECK && sources.values().stream().anyMatch(ValueSource::found);
         checkedByRow = hasAllMarks && run.at("/sources/doubts").isEmpty()
                 && !sources.values().stream().allMatch(ValueSource::found);
@@ -121,7 +121,7 @@ final class AnswerCells {
 
     /** Returns the sources of a value and of all values inside it. Those that were not found come first. */
     private List<ValueSource> sourcesAt(String pointer) {
-        // The character after the slash is 0.
+        // The digit 0 follows the slash in Unicode, so this range has all pointers that begin with the pointer and a slash.
         return Stream
                 .concat(Stream.ofNullable(sources.get(pointer)),
                         sources.subMap(pointer + "/", pointer + "0").values().stream())
@@ -140,7 +140,10 @@ final class AnswerCells {
         return origin(pointer, checkedByRow && clean ? Lookup.FOUND : lookup);
     }
 
-    /** The sheet of a list has no warnings, so a doubt about the whole item is left to the first sheet, which explains it. A duplicate spoils the sums of each sheet. */
+    /**
+     * The sheet of a list has no column for warnings, so only the first sheet shows a doubt about the whole item. A duplicate is marked on every sheet,
+     * because it makes the sums of every sheet wrong.
+     */
     Origin originInList(String pointer, boolean clean) {
         return origin(pointer, hasAllMarks && clean && !DuplicateMarks.isMarked(run) ? Lookup.FOUND : lookup);
     }

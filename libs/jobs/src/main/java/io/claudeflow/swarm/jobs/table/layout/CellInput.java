@@ -20,7 +20,7 @@ public final class CellInput {
     private final JsonNode present;
     private final AnswerSchema schema;
 
-    /** @param path that of the cell's column */
+    /** @param path the JSON pointer of the cell's column, with a star in place of each index */
     public CellInput(ItemResults results, int run, String path, Cell cell) {
         this.path = path;
         root = results.schemas()
@@ -33,7 +33,7 @@ public final class CellInput {
         schema = part;
     }
 
-    /** Empty: the field takes any value of its type. */
+    /** Returns the allowed values; empty if the field takes any value of its type. */
     public List<String> choices() {
         var named = schema.alternatives()
                 .stream()
@@ -45,7 +45,7 @@ public final class CellInput {
         return named.isEmpty() && type().equals("boolean") ? List.of("true", "false") : named;
     }
 
-    /** Returns "date", or a type of JSON Schema. Among several, that of the present value goes first. */
+    /** Returns "date", or a type of JSON Schema. If several types are allowed, the type of the present value is preferred. */
     public String type() {
         var own = present.isNull() ? "string" : present.getNodeType().name().toLowerCase(Locale.ROOT);
         var types = schema.types().stream().filter(type -> !type.equals("null")).toList();

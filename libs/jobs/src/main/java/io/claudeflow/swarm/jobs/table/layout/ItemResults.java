@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The runs of a task, as the hive-mind lists them, with whole results and sources. One whose item is in an upload also has the field {@code data}.
+ * The runs of a task, as the hive-mind lists them, with whole results and sources. A run whose item is in an upload also has the field {@code data}.
  *
- * @param columns the heading of each field of that data; empty: the items are not the rows of a table
- * @param semicolons whether that table was a CSV file with this separator
- * @param jsonAnswers whether the results fit a schema, so that one in quotation marks is a JSON string
+ * @param columns the heading of each field of that data; empty if the items are not the rows of a table
+ * @param semicolons whether that table was a CSV file with semicolons as separators
+ * @param jsonAnswers whether the results follow a schema, so that a result in quotation marks is a JSON string
  * @param typedRows the values and formats of each item that is a row of a workbook
  * @param schemas the schema of the answers of each subtask, as far as it is known
  */
@@ -48,7 +48,11 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         return ResultTable.of(this);
     }
 
-    /** @param entries those of the upload {@code spec.each.data} */
+    /**
+     * Adds the data of each item to its run.
+     *
+     * @param entries the entries of the upload {@code spec.each.data}
+     */
     public ItemResults withData(Map<String, FileVersion> entries) throws IOException {
         for (var run : runs) {
             var data = entries.get(ItemSettings.TEXTS + run.path("item").asText());

@@ -13,12 +13,15 @@ final class SheetNames {
     private static final int MAX_CHARS = 31;
     private static final int HASH_CHARS = 6;
     private static final Pattern FORBIDDEN = Pattern.compile("[\\[\\]:*?/\\\\\\p{Cc}\\p{Cs}\\x{FFFE}\\x{FFFF}]|^'|'$");
-    /** Excel keeps "History" for itself. */
+    /** Excel reserves the name "History". */
     private static final Set<String> RESERVED = Set.of(folded(OutputTable.FIRST_TAB), "sources", "history");
 
     private SheetNames() {}
 
-    /** Returns the list's dotted name if Excel takes it and it is unique, and otherwise the beginning of it with a hash of its path. */
+    /**
+     * Returns the list's dotted name if Excel accepts it and it is unique. Otherwise it returns the beginning of that name with a hash of the list's
+     * path.
+     */
     static String of(AnswerPart.Key list, List<AnswerPart.Key> all) {
         var name = plain(list);
         if (name.length() <= MAX_CHARS && !name.isBlank() && !RESERVED.contains(folded(name))

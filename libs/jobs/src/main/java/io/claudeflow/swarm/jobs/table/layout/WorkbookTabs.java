@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkbookTabs {
     private final ItemResults results;
     private final OutputTable table;
-    /** The column of the table that shows the values at a place, by the fields that lead there. */
+    /** The column of the table that shows the values at a path, by the fields of that path. */
     private final Map<List<String>, String> shown;
     private final Map<List<String>, AnswerShape> shapes = new LinkedHashMap<>();
     private final Map<AnswerShape, List<Row>> rowsOfLists = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class WorkbookTabs {
 
     private record Row(Origin origin, List<Cell> leading, Map<AnswerShape, Cell> cells) {}
 
-    /** @param path null: its cells are no values of the answers */
+    /** @param path null if the column's cells are no values of the answers */
     private record Column(String name, @Nullable String path, Function<Row, Cell> cell) {}
 
     /** @param step which step of a JSON pointer is the index */
@@ -91,7 +91,7 @@ final class WorkbookTabs {
         return List.copyOf(tabs);
     }
 
-    /** Leaves only the places about which a workbook has more to show than the table. */
+    /** Finds the shapes for which a workbook shows more than the plain table does. */
     private void findShapes(List<List<AnswerCells.Row>> rows) {
         for (var ofItem : rows) {
             var seen = new HashSet<String>();
@@ -115,7 +115,7 @@ final class WorkbookTabs {
     }
 
     private void addRows(AnswerCells answer, List<AnswerCells.Row> rows) {
-        // The rows of an item repeat a part, but its lists are listed once.
+        // The rows of an item repeat the same part, but the lists of that part get their rows only once.
         var cellsOfParts = new IdentityHashMap<AnswerPart, Map<AnswerShape, Cell>>();
         for (var row : rows) {
             var cells = new HashMap<AnswerShape, Cell>();
@@ -198,7 +198,7 @@ final class WorkbookTabs {
         return new Column(position.heading(), null, row -> position(row.origin(), position.step()));
     }
 
-    /** The position of a row's element, or of one around it, counted from 1. */
+    /** Returns the position of a row's element, or of an element that contains it, counted from 1. */
     static Cell position(Origin origin, int step) {
         var steps = origin.pointer().split("/", -1);
         return step < steps.length && steps[step].matches("[0-9]{1,9}")
@@ -206,7 +206,7 @@ final class WorkbookTabs {
                 : Cell.EMPTY;
     }
 
-    /** One for each list on the path. */
+    /** Returns a column of positions for each list on the path. */
     private static List<Position> positions(Key key) {
         var steps = List.of(key.path().split("/", -1));
         boolean inRecord = steps.stream().skip(1).filter(step -> !step.equals("*")).count() > key.fields().size();
@@ -230,7 +230,7 @@ final class WorkbookTabs {
         taken.addAll(fields);
         for (var column : columns) {
             var name = column.name().isEmpty() ? "result" : column.name();
-            // The first sheet gets its column of warnings only if it needs one.
+            // The name "warning" is kept free, because the first sheet may get its column for warnings in a later update.
             while (!taken.add(name) || name.equals("warning") && !base.fields().isEmpty()) {
                 name = "result." + name;
             }

@@ -73,7 +73,7 @@ public final class CorrectedRun {
         values.properties()
                 .removeIf(old -> !answer.applied().containsKey(old.getKey()) && answer.covers(old.getKey()));
         answer.applied().forEach((pointer, applied) -> {
-            // A value that is confirmed keeps the place where it was found. So does a date whose order a person has decided.
+            // A confirmed value keeps the place where it was found. So does a date for which a person has chosen the order of day and month.
             var old = values.path(pointer);
             var facts = !applied.changed() && old.path("found").asBoolean() || DateMarks.isOpen(old)
                     ? values.withObjectProperty(pointer)

@@ -48,7 +48,7 @@ public final class DerivedMarks {
         var found = new HashSet<String>();
         var missing = new HashSet<String>();
         run.at("/sources/values").forEachEntry((pointer, facts) -> {
-            // To confirm a derived value as it is must not bring the marks of the other rows back. To correct it may.
+            // Confirming a derived value must not bring the marks of the other rows back, but correcting the value may.
             boolean confirmedOnly = facts.path("confirmed").asBoolean() && !facts.has("was") && !facts.has("line");
             if (!facts.hasNonNull("doubt")) {
                 (facts.path("found").asBoolean() && !confirmedOnly ? found : missing).add(pointer);

@@ -17,7 +17,7 @@ public final class DuplicateMarks {
     /**
      * Call it after the corrections are applied. Only a confirmation in the duplicate's own row clears the mark.
      *
-     * @param corrections returns those of a content
+     * @param corrections returns the corrections of a content
      */
     public static void add(List<JsonNode> runs, Function<String, List<Correction>> corrections) {
         var firstByContent = new HashMap<List<String>, String>();
@@ -27,7 +27,7 @@ public final class DuplicateMarks {
                 continue;
             }
             var first = run.path("duplicateOf").textValue();
-            // Without a lookup, and in an input table, equal items are no repeated documents.
+            // Equal items count as repeated documents only if their values were looked up, and if they are no rows of an input table.
             if (first == null && run.at("/sources/content").isTextual() && run.path("sources").has("status")
                     && !run.has("data")) {
                 first = firstByContent.putIfAbsent(List.of(run.path("subtask").asText(), RunContents.of(run)),

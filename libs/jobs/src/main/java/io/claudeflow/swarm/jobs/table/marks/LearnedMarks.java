@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Marks the values that differ from what stands at the places that similar documents have taught. It changes no value. */
+/** Marks a value if it differs from the text at the place where similar documents have their confirmed value. It changes no value. */
 public final class LearnedMarks {
     private LearnedMarks() {}
 
@@ -91,7 +91,7 @@ public final class LearnedMarks {
                         + ". Run the job again to have them checked; kept answers cost nothing"));
     }
 
-    /** The runs whose values were looked up in a text. Those of release 0.5.0 count too, so that the lack of their texts is reported. */
+    /** Returns the runs whose values were looked up in a text. Stored runs of release 0.5.0 count too, so that the lack of their texts is reported. */
     private static List<Row> rows(List<JsonNode> runs) {
         var rows = new ArrayList<Row>();
         var bySubtask = new HashMap<String, Columns>();

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 public final class PlaceTeacher implements Teacher {
     private final StoredTexts texts;
     private final Consumer<String> warnings;
-    /** The store asks again after a conflict with another command. */
+    /** Keeps the warning from being repeated, because the store calls the teacher again after a conflict with another command. */
     private boolean warned;
 
     public PlaceTeacher(StoredTexts texts, Consumer<String> warnings) {
@@ -25,7 +25,7 @@ public final class PlaceTeacher implements Teacher {
         this.warnings = warnings;
     }
 
-    /** The rows of a table all have the same labels, so they neither teach nor learn. */
+    /** Whether the item is a row of a table. Such rows all have the same labels, so nothing is learned from them or applied to them. */
     static boolean isRow(JsonNode run) {
         return run.path("data").asText(run.path("item").asText()).startsWith("{");
     }

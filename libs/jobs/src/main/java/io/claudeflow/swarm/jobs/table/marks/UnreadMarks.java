@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.documents.Gaps;
 import java.util.List;
 
-/** Sees to it that a run whose answer or item was not read whole has no clean row. */
+/** Marks each run whose answer or item was not read completely, so that none of its rows looks correct. */
 public final class UnreadMarks {
     private static final String CUT = "the result is cut";
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * What {@code swarm task correct} is to do with one item. docs/reference/corrections.md describes the JSON.
  *
- * @param origin begins its error messages
+ * @param origin the beginning of the error messages about this request
  */
 public record EditRequest(String origin, JsonNode json) {
     private static final Set<String> KEYS = Set.of("item", "values", "confirm", "undo", "row", "element");

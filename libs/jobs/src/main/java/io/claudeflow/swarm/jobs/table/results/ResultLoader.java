@@ -40,7 +40,8 @@ public final class ResultLoader {
         var memory = new LazyMemory(memories);
         var results = uncorrected(task, runs, memory, warnings);
         var corrections = new TaskCorrections(task, results, memory, warnings);
-        // The console reads a running task again and again, and a workbook of it is no table to work in yet.
+        // The digests are found only after the task's end, because the console reads a running task again and again, and nobody edits the workbook of a
+        // running task.
         if (task.resource() != null && TaskEnd.of(task.resource()).isPresent()) {
             corrections.findContents();
         }
@@ -92,7 +93,7 @@ public final class ResultLoader {
         }
     }
 
-    /** The hive-mind knows only the share of one part, and a retry needs more than the budget of the whole table. */
+    /** Rewrites the message about a spent budget. The hive-mind names the share of one part, but a retry has to raise the budget of the whole table. */
     private static void nameBudgetOfTable(JsonNode run) {
         var message = run.path("message").asText();
         if (ReleasedTexts.saysTaskBudgetIsSpent(message)) {

@@ -48,7 +48,7 @@ public final class RowsToCheck {
     }
 
     /**
-     * Returns those of the task's warnings that count its items to check, or those not checked, otherwise than the table does. The hive-mind knows
+     * Returns the task's warnings whose counts of the items to check, or of the unchecked items, differ from the table's counts. The hive-mind knows
      * neither corrections nor derived columns.
      */
     public static List<String> outdated(List<String> warnings, List<JsonNode> runs) {
@@ -86,7 +86,7 @@ public final class RowsToCheck {
                 .orElse(task);
     }
 
-    /** A new answer does not help the duplicate of a document that has no marks. */
+    /** Returns the first item to check, but skips the duplicate of a document without marks, because a new answer would not help that duplicate. */
     private static Optional<String> itemToRedo(OutputTable table) {
         var toCheck = new HashSet<>(items(table, Lookup.TO_CHECK));
         var clean = table.origins()

@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the runs of several tasks into one table. Only those of one task are in the heap at a time. Blocks. */
+/** Joins the runs of several tasks into one table. Only the runs of one task are in the heap at a time. Blocks. */
 public final class TableParts {
     /** The field of a run that names its task. */
     static final String TASK = "task";
@@ -37,7 +37,7 @@ public final class TableParts {
     private final Listener listener;
     private final StoredRuns runs = new StoredRuns();
     private final Map<String, String> typedRows = new HashMap<>();
-    /** The first task, and the form of its table. All tasks ask the same question. */
+    /** The first task. All tasks ask the same question, so its table has the same form as the whole table. */
     private @Nullable NamedTask first;
     private ItemResults form = new ItemResults(List.of(), Map.of(), false, true);
     private boolean hasDuplicates;
@@ -45,7 +45,7 @@ public final class TableParts {
     /** @param summary the lines about the rows to check */
     public record Written(List<JsonNode> runs, OutputTable table, List<String> summary) {}
 
-    /** @param file will get the table; null: the caller only asks for the results */
+    /** @param file the file that will get the table; null if the caller only asks for the results */
     public TableParts(@Nullable TableFile file, Listener listener) {
         this.file = file;
         this.listener = listener;
@@ -54,7 +54,7 @@ public final class TableParts {
     /**
      * Returns the whole results of the table to which a task belongs, with the corrections of its submitter.
      *
-     * @param file will get that table. Throws Invalid if it would lack a part
+     * @param file the file that will get the table. With a file, the method throws Invalid if a part of the table is missing
      */
     public static ItemResults whole(KubeApi api, NamedTask task, Map<String, String> query, @Nullable TableFile file,
             Listener listener) throws InterruptedException {
@@ -104,7 +104,7 @@ public final class TableParts {
             throws InterruptedException {
         try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
             var results = ResultLoader.uncorrected(task, own, memory, listener::warn);
-            // The digests may follow from the task's inputs, which can give way to those of later tasks.
+            // The digests may be computed from the task's inputs, so they are found before the inputs of later tasks can evict these inputs.
             if (file != null && file.isWorkbook()) {
                 WorkbookRuns.describe(task, own, file);
                 new TaskCorrections(task, results, memory, listener::warn).findAllContents();
@@ -120,7 +120,7 @@ public final class TableParts {
         }
     }
 
-    /** Adds a failed row for each of these items, which no task has got. */
+    /** Adds a failed row for each of these items, which were never submitted in a task. */
     public void addUnrun(ItemList items, String reason) {
         var own = items.names()
                 .stream()
@@ -160,7 +160,7 @@ public final class TableParts {
 
     private ItemResults results(KubeApi api) throws InterruptedException {
         if (hasDuplicates) {
-            // A duplicate is in the task of its original.
+            // A duplicate is listed in the task of its original, so the runs are not yet in the order of their items.
             runs.sortByItem();
         }
         var results = with(runs);

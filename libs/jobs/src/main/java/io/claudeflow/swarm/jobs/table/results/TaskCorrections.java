@@ -56,13 +56,13 @@ public final class TaskCorrections {
     private long unasked;
     private long corrected;
 
-    /** @param memory always gives the same client */
+    /** @param memory returns the same client on every call */
     TaskCorrections(NamedTask task, ItemResults results, Supplier<MemoryClient> memory, Consumer<String> warnings) {
         this.task = task;
         this.results = results;
         this.memory = memory;
         this.warnings = warnings;
-        // They come from several tasks, and each has found its own.
+        // Stored runs come from several tasks, and their digests were found when each task was read.
         hasContents = results.runs() instanceof StoredRuns;
     }
 
@@ -152,7 +152,7 @@ public final class TaskCorrections {
         }
     }
 
-    /** Says what {@link #apply} has done, because a CSV file has no marks. */
+    /** Returns lines that say what {@link #apply} has done, because a CSV file has no marks. */
     List<String> summary() {
         var lines = new ArrayList<String>();
         if (corrected > 0) {
@@ -166,7 +166,7 @@ public final class TaskCorrections {
         return lines;
     }
 
-    /** Gives the runs without sources the digests of their items, if one of these runs can be corrected. */
+    /** Finds the digests of the items whose runs have no sources, if at least one such run can be corrected. */
     void findContents() {
         if (!hasContents && results.runs()
                 .stream()
@@ -175,7 +175,7 @@ public final class TaskCorrections {
         }
     }
 
-    /** A workbook also recognizes failed items and plain answers by their contents. */
+    /** Finds the digests of all items, because a workbook also recognizes failed items and plain answers by their digests. */
     void findAllContents() {
         if (hasContents || !hasMemory(task)) {
             return;

@@ -37,7 +37,7 @@ public final class TaskRuns {
     /**
      * Returns the whole results, with the corrections of the task's submitter.
      *
-     * @param file will get their table, so what a person has changed in it is stored first
+     * @param file the file that will get the table. What a person has changed in that file is stored first
      */
     public static ItemResults whole(KubeApi api, NamedTask named, List<JsonNode> runs, @Nullable TableFile file,
             Listener listener) throws InterruptedException {
@@ -74,7 +74,7 @@ public final class TaskRuns {
         corrections.summary().forEach(listener::say);
     }
 
-    /** Returns false if the memory has not taken them. */
+    /** Stores the edits of a workbook as corrections. Returns false if the shared memory has not accepted them. */
     private static boolean storeEdits(TaskCorrections corrections, List<CellEdit> edits, NamedTask task, KubeApi api,
             Listener listener) throws InterruptedException {
         var storable = edits.stream().filter(TaskCorrections::canStore).toList();

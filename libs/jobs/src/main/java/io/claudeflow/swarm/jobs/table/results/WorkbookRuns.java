@@ -23,7 +23,7 @@ public final class WorkbookRuns {
 
     private WorkbookRuns() {}
 
-    /** Notes in the runs of one task what only that task and the command know. */
+    /** Marks the runs of one task that come from a script, and the runs for which a retry has asked for a new answer. */
     static void describe(NamedTask task, List<JsonNode> runs, TableFile file) {
         var resource = task.resource();
         boolean ofScript = resource != null

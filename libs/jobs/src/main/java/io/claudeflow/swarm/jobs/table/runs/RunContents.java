@@ -28,14 +28,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The digest of each item's content, to which corrections belong. The agent reports it with the sources, and without those it follows from the upload. */
+/**
+ * Finds the digest of each item's content, to which corrections belong. The agent reports the digest with the sources. For a run without sources, the
+ * digest is computed from the task's upload.
+ */
 public final class RunContents {
     /** A stored format: the pin has one line for each item of a job, in their order, with the digest of its document. */
     private static final String PIN = "item-digests.1";
 
     private RunContents() {}
 
-    /** Stores the digests of a job's documents if no sources will have them, because its upload may give way long before it expires. */
+    /** Stores the digests of a job's documents if the job looks up no sources, because its upload may be evicted long before the job expires. */
     public static void keepDigests(KubeObject task, ItemList items, Supplier<MemoryClient> clients,
             Consumer<String> warnings) throws InterruptedException {
         if (!items.documents() || Jobs.kind(task).isEmpty() || task.json().at("/spec/each/sources").asBoolean()) {
@@ -81,7 +84,7 @@ public final class RunContents {
         T read(NavigableMap<String, FileVersion> files) throws IOException;
     }
 
-    /** Empty: it is not known. */
+    /** Returns the digest of a run's item; empty if it is not known. */
     public static String of(JsonNode run) {
         return run.path("sources").path("content").asText(run.path("content").asText());
     }

@@ -32,7 +32,7 @@ public enum StoredField {
         this.maxMebibytes = maxMebibytes;
     }
 
-    /** Replaces the shortened value in each run that has the key of a whole one, and warns of those that stay shortened. */
+    /** Replaces the shortened value in each run that has the key of a whole value, and warns of the values that stay shortened. */
     public void complete(List<JsonNode> runs, Memory memory, Consumer<String> warnings) throws InterruptedException {
         var shortened = runs.stream().filter(run -> run.has(key)).map(ObjectNode.class::cast).toList();
         int incomplete = shortened.size();

@@ -37,17 +37,20 @@ public final class StoredRuns extends AbstractList<JsonNode> implements RandomAc
         }
     }
 
-    /** Makes the change of one of these runs last, whatever kind of list has them. */
+    /** Stores a run that was changed. This works for every kind of list of runs. */
     public static void changed(List<JsonNode> runs, int index, JsonNode run) {
         if (runs instanceof StoredRuns stored) {
             stored.places.set(index, stored.write(run));
         }
     }
 
-    /** Returns a list of what follows from these runs. It is in the heap only if they are. */
+    /**
+     * Returns a list of values that are computed from these runs. If the runs are in a file, each value is computed on demand instead of being kept in
+     * the heap.
+     */
     public static <T> List<T> view(List<JsonNode> runs, int size, IntFunction<T> element) {
         return runs instanceof StoredRuns
-                ? new Computed<>(size, element)
+                ? new ComputedList<>(size, element)
                 : IntStream.range(0, size).mapToObj(element).toList();
     }
 

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /** Reads the texts of items, which the agents have stored, a batch at a time. */
 public record StoredTexts(Memory memory) {
     public interface Memory {
-        /** The texts of those of the contents that have one. */
+        /** Returns the stored texts by their contents. A content without a stored text is absent. */
         Map<String, String> read(List<String> contents) throws InterruptedException;
     }
 

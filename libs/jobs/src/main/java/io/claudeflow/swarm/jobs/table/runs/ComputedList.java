@@ -7,13 +7,13 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A list that computes an element when it is asked for, and keeps only the last one. Not for several threads. */
-final class Computed<T> extends AbstractList<T> implements RandomAccess {
+final class ComputedList<T> extends AbstractList<T> implements RandomAccess {
     private final int size;
     private final IntFunction<T> element;
     private int lastIndex = -1;
     private @Nullable T last;
 
-    Computed(int size, IntFunction<T> element) {
+    ComputedList(int size, IntFunction<T> element) {
         this.size = size;
         this.element = element;
     }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What one confirmed document teaches. Only its content and its fingerprint can be read without parsing it. */
-public final class Taught implements Lesson {
+/** The lesson of one confirmed document. Only the document's content and its fingerprint can be read without parsing the stored line. */
+public final class StoredLesson implements Lesson {
     private final CorrectionLine line;
     private volatile @Nullable Correction parsed;
 
-    Taught(CorrectionLine line) {
+    StoredLesson(CorrectionLine line) {
         this.line = line;
     }
 
@@ -29,7 +29,7 @@ public final class Taught implements Lesson {
         return correction().item();
     }
 
-    /** By the JSON pointers of the values that have a place. */
+    /** Returns the places of the values in the document, by the JSON pointers of the values. */
     @Override
     public Map<String, String> places() {
         var places = new TreeMap<String, String>();
@@ -38,13 +38,13 @@ public final class Taught implements Lesson {
         return places;
     }
 
-    /** A table with other fields asks every lesson, so this parses only a line that may have the field. */
+    /** This parses only a line that may have the field, because a table with other fields calls it for every lesson. */
     @Override
     public boolean teaches(String pointer) {
         return line.mayHave(pointer) && Lesson.super.teaches(pointer);
     }
 
-    /** By their JSON pointers. */
+    /** Returns the values by their JSON pointers. */
     @Override
     public Map<String, JsonNode> values() {
         var values = new TreeMap<String, JsonNode>();

@@ -17,14 +17,14 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Puts values, colours and notes into the cells of one sheet. The formats, colours and notes of people stay. */
-final class Canvas {
+/** Writes values, colours and notes into the cells of one sheet. It keeps the formats, colours and notes that people have added. */
+final class CellWriter {
     /** Excel refuses a workbook with a longer cell. */
     static final int MAX_CELL_CHARS = 32_767;
     /** Leaves room for the notes of headings, and of cells that people have changed. */
     private static final int MAX_NOTES = SourcesSheet.MAX_NOTES + 500;
     private static final int DIGEST_CHARS = 12;
-    /** Begins the lines of a note that say what its cell has held. Later updates keep these lines. */
+    /** The beginning of each line of a note that names an earlier value of the cell. Later updates keep these lines. */
     private static final String TRACE = "Earlier value: ";
     private static final int MAX_TRACES = 10;
     private static final Pattern BLANKS = Pattern.compile("\\s+");
@@ -43,7 +43,7 @@ final class Canvas {
     /** If a sheet has too many notes, those with the highest rank are dropped. */
     private record Note(String text, int rank) {}
 
-    Canvas(FoundSheet found, Styles styles) {
+    CellWriter(FoundSheet found, Styles styles) {
         grid = found.grid();
         this.styles = styles;
         earlierNotes = Set.copyOf(found.written().notes());
@@ -68,7 +68,7 @@ final class Canvas {
         return digest(BLANKS.matcher(Value.of(text).normal().text()).replaceAll(""));
     }
 
-    /** @param ownFormat whether the format belongs to the value, and so wins over that of the cell */
+    /** @param ownFormat whether the format belongs to the value, and therefore replaces the cell's format */
     void write(int row, int place, Draft.Content content, boolean ownFormat) {
         var cells = grid.row(row);
         var value = fitted(content.value());
@@ -95,7 +95,7 @@ final class Canvas {
         return value.isEmpty() ? "nothing" : text;
     }
 
-    /** Notes the value that a cell has now. Call it before the cell gets another one. */
+    /** Adds the cell's present value to its note. Call this before the cell gets a new value. */
     void trace(int row, int place) {
         var cells = grid.row(row);
         newTraces.put(new Notes.At(row, place), TRACE
@@ -135,7 +135,7 @@ final class Canvas {
                 : "";
     }
 
-    /** Returns what stays of an earlier note. A quotation of a whole line may have the value of a deleted column. */
+    /** Returns the part of an earlier note that may stay. A note that quotes a whole line of a document may contain the value of a deleted column. */
     String kept(String note) {
         return dropsQuotations ? QUOTATION.matcher(note).replaceFirst("$1") : note;
     }
@@ -144,7 +144,7 @@ final class Canvas {
         return !note.isEmpty() && earlierNotes.contains(digestOfNote(note));
     }
 
-    /** Leaves the note that an earlier run has given a cell. */
+    /** Keeps the note that an earlier run has given a cell. */
     void keepNote(int row, int place) {
         var text = earlierNote(row, place);
         if (!text.isEmpty()) {
@@ -153,9 +153,9 @@ final class Canvas {
     }
 
     /**
-     * Replaces the swarm's earlier notes, and returns the digests of the present ones.
+     * Replaces the swarm's earlier notes, and returns the digests of the new notes.
      *
-     * @param ownPlaces tells the swarm's columns. A column that a person has emptied loses its earlier values
+     * @param ownPlaces accepts the positions of the swarm's columns. The notes of a column that a person has emptied lose their earlier values
      */
     List<String> finish(IntPredicate ownPlaces) {
         var present = grid.notes();
@@ -193,7 +193,7 @@ final class Canvas {
                 .toList();
     }
 
-    /** Whether a replaced value is in no note, because its cell has a person's note, or the sheet has too many notes. */
+    /** Whether a replaced value could not be kept in a note, because its cell has a person's note, or the sheet has too many notes. */
     boolean hasLostTraces() {
         return lostTraces;
     }

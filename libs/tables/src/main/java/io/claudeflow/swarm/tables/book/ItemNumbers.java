@@ -13,19 +13,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Gives each item of a run the number that it has in the workbook. A document is recognized by its content, and an input row by its cells. A document
- * with a known name and another content is a new item, because next month's invoice cannot be told from a new version of this month's. Pure.
+ * Gives each item of a run the number that identifies it in the workbook, which is called its owner number. A document is recognized by its content, and
+ * an input row by its cells. A document with a known name and another content is a new item, because next month's invoice cannot be told from a new
+ * version of this month's invoice. Pure.
  */
-final class Owners {
+final class ItemNumbers {
     private final Map<Integer, Integer> ofRun = new HashMap<>();
     /** The first line of each item of the run. */
     private final Map<Integer, Draft.Line> present = new HashMap<>();
     /** The recorded documents that the run lacks, although it has their names or their contents. */
-    private final Map<Integer, Fate> absent = new HashMap<>();
+    private final Map<Integer, RowState> absent = new HashMap<>();
     private final Set<Integer> newlySuperseded = new HashSet<>();
 
     /** Throws NotUpdatableException if the workbook has another kind of items. */
-    Owners(Written written, Draft first, StoreState store) {
+    ItemNumbers(Written written, Draft first, StoreState store) {
         var lines = new LinkedHashMap<Integer, Integer>();
         for (int at = 0; at < first.lines().size(); at++) {
             lines.putIfAbsent(first.lines().get(at).run(), at);
@@ -65,7 +66,7 @@ final class Owners {
         IntFunction<List<?>> newName = at -> {
             var cells = draft.cells().apply(at);
             return IntStream.of(common)
-                    .mapToObj(column -> Digest.of(Canvas.fitted(cells.get(column).value())))
+                    .mapToObj(column -> Digest.of(CellWriter.fitted(cells.get(column).value())))
                     .toList();
         };
         IntFunction<List<?>> oldName = at -> IntStream.of(old).mapToObj(sheet.rows().get(at)::value).toList();
@@ -102,9 +103,9 @@ final class Owners {
         rows.forEach((owner, at) -> {
             var isNew = isNewByName.get(oldName.apply(at));
             if (!oldContent.apply(at).isEmpty() && contents.contains(oldContent.apply(at))) {
-                absent.put(owner, Fate.REPEATED);
+                absent.put(owner, RowState.REPEATED);
             } else if (isNew != null) {
-                absent.put(owner, Fate.SUPERSEDED);
+                absent.put(owner, RowState.SUPERSEDED);
                 if (isNew) {
                     newlySuperseded.add(owner);
                 }
@@ -129,15 +130,15 @@ final class Owners {
         return line != null && line.failed();
     }
 
-    /** Empty: the run does not have the item, or does not know its content. */
+    /** Returns the digest of an item's content; empty if the run does not have the item, or does not know its content. */
     String content(int owner) {
         var line = present.get(owner);
         return line == null ? "" : line.subject().content();
     }
 
-    /** For an item that is not {@link #isPresent present}. */
-    Fate fateOfAbsent(int owner) {
-        return absent.getOrDefault(owner, Fate.GONE);
+    /** Returns why the run lacks an item that is not {@link #isPresent present}. */
+    RowState stateOfAbsent(int owner) {
+        return absent.getOrDefault(owner, RowState.GONE);
     }
 
     /** Whether this run adds a document with the name of that item. */

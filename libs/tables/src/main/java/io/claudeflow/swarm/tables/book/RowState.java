@@ -2,8 +2,8 @@ package io.claudeflow.swarm.tables.book;
 
 import java.util.stream.Stream;
 
-/** Why a row does not get the values of this run. Its warning begins with the remark. */
-enum Fate {
+/** Whether a row gets the values of this run, and if not, why. The row's warning begins with the remark. */
+enum RowState {
     CURRENT(""),
     GONE("not in the last run: the item is gone, or was not among the inputs"),
     SUPERSEDED("not in the last run: another file has this name now"),
@@ -14,7 +14,7 @@ enum Fate {
 
     final String remark;
 
-    Fate(String remark) {
+    RowState(String remark) {
         this.remark = remark;
     }
 
@@ -25,8 +25,8 @@ enum Fate {
 
     static String withoutRemark(String warning) {
         return Stream.of(values())
-                .filter(fate -> fate != CURRENT && fate != DROPPED && warning.startsWith(fate.remark))
-                .map(fate -> warning.substring(fate.remark.length()).replaceFirst("^; ", ""))
+                .filter(state -> state != CURRENT && state != DROPPED && warning.startsWith(state.remark))
+                .map(state -> warning.substring(state.remark.length()).replaceFirst("^; ", ""))
                 .findFirst()
                 .orElse(warning);
     }

@@ -5,14 +5,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What an update has to tell its user about one sheet. */
-final class Tally {
+/** Collects the events of the update of one sheet, and turns them into messages. */
+final class UpdateEvents {
     private static final int NAMED = 5;
 
     private final Map<Event, List<String>> first = new EnumMap<>(Event.class);
     private final Map<Event, Integer> counts = new EnumMap<>(Event.class);
 
-    /** The sentences have a place for the cells, rows or columns. */
+    /** The message of each event has a placeholder for the cells, rows or columns that it concerns. */
     enum Event {
         KEPT(false, "cells that a person has changed stay: %s"),
         CORRECTED(false, "cells have got corrections that were made elsewhere, or in a row with the same content: %s"),
