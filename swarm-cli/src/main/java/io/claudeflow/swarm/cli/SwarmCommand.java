@@ -21,6 +21,7 @@ import io.claudeflow.swarm.cli.graph.TaskGraphCommand;
 import io.claudeflow.swarm.cli.graph.TopologyCommand;
 import io.claudeflow.swarm.cli.job.ExtractCommand;
 import io.claudeflow.swarm.cli.job.FixCommand;
+import io.claudeflow.swarm.cli.job.FixHelp;
 import io.claudeflow.swarm.cli.job.TaskRetryCommand;
 import io.claudeflow.swarm.cli.job.TaskWaitCommand;
 import io.claudeflow.swarm.cli.knowledge.KnowledgeAddCommand;
@@ -101,7 +102,7 @@ final class SwarmCommand extends CommandGroup {
     /** Factories of the commands by name, in the order of the help page. */
     static Map<String, Supplier<Object>> verbs(CommandContext context) {
         var commands = new LinkedHashMap<String, Supplier<Object>>();
-        commands.put("fix", () -> new FixCommand(context));
+        commands.put("fix", () -> FixHelp.of(new FixCommand(context)));
         commands.put("extract", () -> new ExtractCommand(context));
         commands.put("task", () -> CommandGroup.of(
                 "Submit, list, follow, correct, retry, draw, approve, cancel, keep and delete tasks, and download their files.",

@@ -81,7 +81,7 @@ public final class AutoscaleSimulateCommand implements Callable<Integer> {
     private AutoscalingSpec spec() {
         Object section = file == null
                 ? Map.of("maxAgents", 100, "prediction", Map.of())
-                : new ManifestReader(context::resolve).read(List.of(file))
+                : new ManifestReader(context).read(List.of(file))
                         .stream()
                         .map(manifest -> manifest.json().at("/spec/autoscaling"))
                         .filter(JsonNode::isObject)

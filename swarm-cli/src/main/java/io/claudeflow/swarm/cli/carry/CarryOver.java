@@ -1,9 +1,6 @@
 package io.claudeflow.swarm.cli.carry;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.llm.ModelList;
-import io.claudeflow.swarm.cli.llm.ModelRollout;
-import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeApi;
@@ -12,6 +9,9 @@ import io.claudeflow.swarm.client.task.Clusters;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.jobs.corrections.CorrectionStore;
+import io.claudeflow.swarm.jobs.models.ModelList;
+import io.claudeflow.swarm.jobs.models.ModelRollout;
+import io.claudeflow.swarm.jobs.models.ModelSetting;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.decision;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.patch.VerdictLines;
 import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.jobs.patch.VerdictLines;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.graph;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.task.patch.Candidate;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.jobs.patch.Candidate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

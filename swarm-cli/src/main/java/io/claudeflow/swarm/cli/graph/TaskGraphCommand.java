@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.graph;
 
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.patch.Candidate;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
@@ -11,6 +10,7 @@ import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.Tasks;
+import io.claudeflow.swarm.jobs.patch.Candidate;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.submit.Submission;
+import io.claudeflow.swarm.cli.task.submit.PromptOptions;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.jobs.run.JobRunner;
+import io.claudeflow.swarm.jobs.submit.Submission;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,10 +43,10 @@ public final class ExtractCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        try (var runner = options.runner(context); var input = job.read(context, _ -> {})) {
+        try (var runner = options.runner(context); var input = read()) {
             var terminal = context.terminal();
             if (options.dryRun) {
-                runner.preview(input.firstTask(input.widestLimits()));
+                options.preview(input.firstTask(input.widestLimits()), terminal);
                 int parts = input.items().cut(input.widestLimits()).size();
                 if (parts > 1) {
                     terminal.say("It is the first of at least " + parts + " tasks, which share one budget.");
@@ -82,27 +84,31 @@ public final class ExtractCommand implements Callable<Integer> {
             boolean resumable = oneTask || !input.isPiped(context);
             runner.jobs().hint(task -> resumable ? options.waitCommand(task, ending, context) : "");
             var ended = oneTask
-                    ? runner.run(input.firstTask(limits), options.waitTimeout)
+                    ? TableWait.run(context, runner, input.firstTask(limits), options.waitTimeout)
                     : TableJob.run(context, runner, input, limits, options.waitTimeout);
-            return options.finish(JobReport.ofTable(ended, terminal), context);
+            return options.finish(TableWait.report(ended, terminal.warnings()), context);
         }
+    }
+
+    private ExtractInput read() throws InterruptedException, IOException {
+        var prompt = new PromptOptions();
+        prompt.prompt = job.prompt;
+        job.prompt = prompt.text(null, context);
+        return job.read(context, _ -> {});
     }
 
     /** A sample prints its rows, and lacks the label of the tasks that have all items. */
     private int runSample(JobRunner runner, Submission submission, int allItems) throws InterruptedException {
-        var request = submission.request();
-        var labels = request.labels;
-        request.labels = Map.of();
-        request.items.sample = SAMPLE_ITEMS;
-        request.items.sampleOf = allItems;
-        request.items.output = TableFile.STANDARD_OUTPUT;
+        var sample = submission.with(request -> {
+            request.labels = Map.of();
+            request.items.sample = SAMPLE_ITEMS;
+            request.items.sampleOf = allItems;
+            request.items.output = TableFile.STANDARD_OUTPUT;
+        });
         // Only the same command goes on from a sample to the table.
         runner.jobs().hint(_ -> "");
-        var ended = runner.run(submission, options.waitTimeout);
+        var ended = TableWait.run(context, runner, sample, options.waitTimeout);
         runner.jobs().forget(Objects.requireNonNull(ended.task().resource()));
-        request.labels = labels;
-        request.items.sample = null;
-        request.items.output = job.output;
         return ended.exitCode();
     }
 }

@@ -1,13 +1,14 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.input.Uploader;
-import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Progress;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.jobs.input.Uploader;
+import io.claudeflow.swarm.jobs.run.JobRunner;
+import io.claudeflow.swarm.jobs.submit.Submission;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -73,7 +74,7 @@ public final class ExtractInput implements Closeable {
         if (bytes <= SMALL_BYTES) {
             return new TableItems.Limits(job.itemsPerTask, 2 * SMALL_BYTES);
         }
-        var swarm = runner.connect(question.request());
+        var swarm = runner.connect();
         try (var api = swarm.api(); var memory = Services.memory(api, swarm.cluster())) {
             var space = new Uploader(memory, swarm.cluster(), terminal).space();
             if (bytes > space.maxUploadBytes() && items instanceof DocumentItems && memory.fileSpace().isEmpty()) {
@@ -117,7 +118,7 @@ public final class ExtractInput implements Closeable {
     public String create(JobRunner runner, CommandContext context) throws InterruptedException, IOException {
         var limits = limits(runner, context.terminal());
         return items.cut(limits).size() == 1
-                ? runner.create(firstTask(limits))
+                ? runner.submit(firstTask(limits)).task().name()
                 : TableJob.create(context, runner, this, limits);
     }
 

@@ -8,11 +8,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.submit.MaxCost;
-import io.claudeflow.swarm.cli.task.submit.Submission;
-import io.claudeflow.swarm.cli.task.submit.TaskRequest;
+import io.claudeflow.swarm.cli.task.submit.PromptOptions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.task.JobSource;
+import io.claudeflow.swarm.jobs.submit.Submission;
+import io.claudeflow.swarm.jobs.submit.TaskRequest;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
@@ -73,7 +74,7 @@ public final class ExtractJob {
      *
      * @param limits may restrict the request before anything is read for it
      */
-    public ExtractInput read(CommandContext context, Consumer<TaskRequest> limits)
+    public ExtractInput read(CommandContext context, Consumer<TaskRequest.Builder> limits)
             throws InterruptedException, IOException {
         require(itemsPerTask > 0 && itemsPerTask <= ItemList.MAX_ITEMS,
                 "--items-per-task needs a number from 1 to " + ItemList.MAX_ITEMS);
@@ -89,9 +90,9 @@ public final class ExtractJob {
         var request = TaskRequest.ofJob(JobLabel.EXTRACT, Objects.requireNonNullElse(prompt, DEFAULT_PROMPT), tokens);
         request.annotations = JobSource.annotations(context.directory(), inputs);
         request.model.maxCost = maxCost;
-        request.model.stdin = "-".equals(prompt);
-        request.model.schemaFile = schemaFile;
-        request.model.schema = columns == null ? schema : columns.schema();
+        request.model.schema = columns != null
+                ? columns.schema()
+                : schemaFile == null ? schema : PromptOptions.readSchema(schemaFile, context);
         request.model.split = split;
         request.items.output = output;
         request.items.sheet = sheet;
@@ -102,15 +103,17 @@ public final class ExtractJob {
         request.items.rows = isTable ? inputs.getFirst() : null;
         request.items.collected = ItemList.of(List.of());
         limits.accept(request);
-        var submission = new Submission(request, context);
-        request.items.reuse = ItemSettings.EXTRACT_PREFIX + submission.questionDigest();
-        request.labels = Map.of(LABEL, submission.questionDigest());
+        var question = new Submission(request.build(), context);
+        var submission = question.with(task -> {
+            task.items.reuse = ItemSettings.EXTRACT_PREFIX + question.questionDigest();
+            task.labels = Map.of(LABEL, question.questionDigest());
+        });
         var items = isTable ? RowItems.read(context, inputs.getFirst(), sheet) : collect(context);
         try {
             if (isTable) {
                 context.terminal().say("items: each row of " + inputs.getFirst() + "; --each reads it as one document");
             }
-            Objects.requireNonNull(request.items.outputFile(context)).requireRoom(items.rows());
+            Objects.requireNonNull(submission.request().items().outputFile(context)).requireRoom(items.rows());
             return new ExtractInput(this, items, submission);
         } catch (RuntimeException e) {
             items.close();
@@ -123,11 +126,11 @@ public final class ExtractJob {
         var request = question.request();
         var json = JsonNodeFactory.instance.objectNode()
                 .put("prompt", question.text())
-                .put("rows", request.items.rows != null)
+                .put("rows", request.items().rows() != null)
                 .put("sheet", sheet)
-                .put("explode", request.items.explode)
-                .put("sources", request.items.sources != null)
-                .put("sandbox", request.sandbox != null);
+                .put("explode", request.items().explode())
+                .put("sources", request.items().sources() != null)
+                .put("sandbox", request.sandbox() != null);
         inputs.forEach(json.putArray("inputs")::add);
         return json.<ObjectNode>set("schema", question.schema()).removeNulls();
     }

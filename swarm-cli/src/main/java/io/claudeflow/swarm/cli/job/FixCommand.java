@@ -3,15 +3,18 @@ package io.claudeflow.swarm.cli.job;
 import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.patch.IgnoredFolder;
-import io.claudeflow.swarm.cli.task.submit.Submission;
+import io.claudeflow.swarm.cli.task.input.BorrowOptions;
+import io.claudeflow.swarm.cli.task.submit.PatchOptions;
+import io.claudeflow.swarm.cli.task.submit.PromptOptions;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import java.util.Objects;
-import java.util.Optional;
+import io.claudeflow.swarm.jobs.fix.FixDelivery;
+import io.claudeflow.swarm.jobs.fix.FixJob;
+import io.claudeflow.swarm.jobs.fix.FixRequest;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code swarm fix}. */
 @Command(name = "fix", sortOptions = false, customSynopsis = "swarm fix CHECK [OPTIONS]", description = {
@@ -26,10 +29,18 @@ import picocli.CommandLine.Option;
         "other:as for 'swarm task submit'"})
 public final class FixCommand implements Callable<Integer> {
     private final CommandContext context;
+    @Parameters(paramLabel = "CHECK", description = "The shell command that has to pass, in quotes.")
+    private String check = "";
+    @Option(names = "--at-once", description = "Start all candidates together, and let judges choose. It costs more.")
+    private boolean atOnce;
     @Option(names = "--apply", description = "Write the patch to your files without asking, unless the swarm distrusts it.")
     private boolean apply;
     @Mixin
-    private FixJob job = new FixJob();
+    private PromptOptions prompt = new PromptOptions();
+    @Mixin
+    private PatchOptions patch = new PatchOptions();
+    @Mixin
+    private BorrowOptions borrowed = new BorrowOptions();
     @Mixin
     private JobOptions options = new JobOptions();
 
@@ -39,39 +50,56 @@ public final class FixCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        require(!apply || job.repository == null,
-                "--apply does not go with --repo; use --pull-request, or run the command in a clone without --repo");
         var terminal = context.terminal();
-        var ignored = job.repository == null ? IgnoredFolder.of(context) : Optional.<IgnoredFolder>empty();
-        var root = ignored.map(IgnoredFolder::top).orElse(context.directory());
-        var inRoot = new CommandContext(terminal, context.variables(), root);
-        var request = job.request(inRoot);
-        ignored.ifPresent(folder -> {
-            terminal.say(
-                    "git ignores this folder, so the task gets " + root + ", and runs the check in " + folder.quoted());
-            request.vote.check = folder.entering(job.check);
-        });
-        request.vote.stopIfMissing = terminal.canAsk();
-        var submission = new Submission(request, inRoot);
+        var job = FixJob.of(request(), context);
         try (var runner = options.runner(context)) {
             if (options.dryRun) {
-                runner.preview(submission);
+                options.preview(job.submission(), terminal);
                 return ExitCode.OK;
             }
-            var folder = job.repository == null ? root : null;
-            var ending = new WaitCommand(context).with("--patch", folder == null)
-                    .with("--folder", folder)
+            patch.warnOfUnreadInput(prompt.prompt, terminal);
+            var ending = new WaitCommand(context).with("--patch", job.folder() == null)
+                    .with("--folder", job.folder())
                     .with("--apply", apply);
             runner.jobs().hint(task -> options.waitCommand(task, ending, context));
-            var ended = runner.run(submission, options.waitTimeout);
-            if (ended.status().stoppedAsMissing() && terminal
-                    .confirm(
-                            "The check may fail only because something is hidden or missing. Call the models anyway?")) {
-                request.vote.stopIfMissing = false;
-                runner.jobs().forget(Objects.requireNonNull(ended.task().resource()));
-                ended = runner.run(submission, options.waitTimeout);
-            }
-            return options.finish(new FixPatch(context, folder, apply).finish(ended), context);
+            var delivered = new FixDelivery(context, apply, new PatchPrinter(terminal))
+                    .deliver(job.run(runner, options.waitTimeout));
+            return options.finish(delivered.report(terminal.warnings()), context);
         }
+    }
+
+    private FixRequest request() {
+        require(patch.urls.size() <= 1, "--repo is given twice; for several repositories, use swarm task submit");
+        require(!apply || patch.urls.isEmpty(),
+                "--apply does not go with --repo; use --pull-request, or run the command in a clone without --repo");
+        require(!patch.inTurn || !atOnce, "--in-turn does not go with --at-once; remove one of them");
+        if (prompt.prompt == null && Boolean.TRUE.equals(patch.stdin)) {
+            prompt.prompt = "-";
+        }
+        var request = new FixRequest.Builder();
+        request.check = check;
+        request.atOnce = atOnce;
+        request.prompt = prompt.text(patch.stdin, context);
+        request.tokens = prompt.tokens;
+        request.maxCost = prompt.maxCost;
+        request.turns = patch.turns;
+        request.candidates = patch.candidates;
+        request.noPatchReview = patch.noPatchReview;
+        request.repairs = patch.repairs;
+        request.requireProof = patch.requireProof;
+        request.protect = patch.protect;
+        request.setup = patch.setup;
+        request.sandbox = patch.sandbox;
+        request.network = patch.network;
+        request.timeout = patch.timeout;
+        request.execution = patch.execution;
+        request.pullRequest = patch.pullRequest;
+        request.tokenVariable = patch.tokenVariable;
+        request.author = patch.author;
+        request.repository = patch.urls.isEmpty() ? null : patch.urls.getFirst();
+        request.borrow = borrowed.borrow;
+        request.borrowPaths = borrowed.named.paths;
+        request.variables = borrowed.named.variables;
+        return request.build();
     }
 }

@@ -2,14 +2,20 @@ package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.target.SwarmSelection;
+import io.claudeflow.swarm.client.yaml.Documents;
+import io.claudeflow.swarm.jobs.run.JobReport;
+import io.claudeflow.swarm.jobs.run.JobRunner;
+import io.claudeflow.swarm.jobs.submit.Submission;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,7 +50,20 @@ final class JobOptions {
         if (report != null) {
             Usage.requireWritable("--report", context.resolve(report));
         }
-        return new JobRunner(context, new SwarmSelection(kubeconfig, swarm, dataDirectory, namespace, cluster), model);
+        return new JobRunner(context,
+                model.source(context, new SwarmSelection(kubeconfig, swarm, dataDirectory, namespace, cluster), List.of()));
+    }
+
+    /** Prints the SwarmTask of a dry run. */
+    void preview(Submission submission, Terminal terminal) {
+        terminal.text(Documents.yaml(submission.with(task -> {
+            task.cluster = cluster;
+            task.model.names = model.typedNames();
+        }).preview()));
+        terminal.say("This is a dry run, so the task lacks its uploads, borrowed dependencies and tokens for git."
+                + (submission.request().defaultCost() == null
+                        ? ""
+                        : " Its default budget does not follow from the swarm's prices."));
     }
 
     /** The command that ends the job as this one would have. */

@@ -2,17 +2,17 @@ package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.carry.CarryOver;
 import io.claudeflow.swarm.cli.llm.ModelArguments;
-import io.claudeflow.swarm.cli.llm.ModelList;
-import io.claudeflow.swarm.cli.llm.ModelOffers;
-import io.claudeflow.swarm.cli.llm.ModelSelection;
-import io.claudeflow.swarm.cli.llm.ModelSetting;
-import io.claudeflow.swarm.cli.llm.WantedModel;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.up.AutoStart;
 import io.claudeflow.swarm.client.kube.KubeApi;
-import io.claudeflow.swarm.client.target.KubeTarget;
 import io.claudeflow.swarm.client.target.SwarmSelection;
 import io.claudeflow.swarm.client.task.Clusters;
+import io.claudeflow.swarm.jobs.models.ModelList;
+import io.claudeflow.swarm.jobs.models.ModelOffers;
+import io.claudeflow.swarm.jobs.models.ModelSelection;
+import io.claudeflow.swarm.jobs.models.ModelSetting;
+import io.claudeflow.swarm.jobs.models.WantedModel;
+import io.claudeflow.swarm.jobs.run.SwarmSource;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +21,6 @@ import picocli.CommandLine.Option;
 /** Names the models of a job, and makes the selected swarm ready for them. */
 public final class ModelOptions {
     private final ModelArguments arguments = new ModelArguments();
-
-    /**
-     * A swarm that is ready for a job.
-     *
-     * @param models the job's {@code languageModels}, the cheapest first; empty: the swarm has one default model, which the job uses
-     */
-    record Prepared(KubeTarget target, List<String> models) {}
 
     @Option(names = "--model", paramLabel = "PROVIDER/MODEL", description = "Use this model, and connect it if the swarm lacks it. May be repeated, the cheapest first. With --endpoint, give only its name. Default: the swarm's.")
     void names(List<String> all) {
@@ -54,13 +47,16 @@ public final class ModelOptions {
         return arguments.models().stream().map(WantedModel::name).toList();
     }
 
+    /** @param selected names of the swarm's models that replace the options for one job, and connect nothing; empty: none */
+    public SwarmSource source(CommandContext context, SwarmSelection where, List<String> selected) {
+        return _ -> prepare(context, where, selected);
+    }
+
     /**
      * Starts the local swarm if it is selected and does not run, connects the models, and prints both. Call it after the other options have
      * been checked, and not for a dry run. Overlapping calls of the MCP server take turns here.
-     *
-     * @param selected names that replace those of the options for one job, and connect nothing; empty: none
      */
-    synchronized Prepared prepare(CommandContext context, SwarmSelection where, List<String> selected)
+    private synchronized SwarmSource.Ready prepare(CommandContext context, SwarmSelection where, List<String> selected)
             throws InterruptedException {
         var local = where.localData(context);
         var wanted = arguments.models();
@@ -111,7 +107,7 @@ public final class ModelOptions {
                     .say("Using the SwarmCluster " + chosen.name()
                             + local.map(data -> " in " + data.path()).orElseGet(() -> " at " + api.address())
                             + ", with " + list.describe(names) + ".");
-            return new Prepared(target, names);
+            return new SwarmSource.Ready(where, names);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.TaskWait;
 import io.claudeflow.swarm.jobs.retry.TaskRetry;
+import io.claudeflow.swarm.jobs.run.JobSwarm;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -128,7 +129,7 @@ final class PartLoop implements AutoCloseable {
     /** Gives the table another budget, and shares it among the running parts. */
     void changeBudget(TaskBudget total) {
         budget = total;
-        swarm.share(total, spenders()).forEach(watch::expect);
+        TableBudget.shareAmong(swarm.api(), total, spenders()).forEach(watch::expect);
     }
 
     /** Starts the first part, unless the table has a task. */

@@ -1,10 +1,11 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.task.table.ItemOptions;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.kube.KubeRefusal;
 import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.jobs.run.JobSwarm;
+import io.claudeflow.swarm.jobs.submit.ItemRequest;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
@@ -16,12 +17,9 @@ import java.util.List;
  * @param table see {@link TablePart#table}
  */
 record PartSource(JobSwarm swarm, ExtractInput input, String table, TableItems.Limits limits,
-        List<TableItems.Part> parts) {
+        List<TableItems.Part> parts, List<String> models) {
     PartSource(JobSwarm swarm, ExtractInput input, TableRecord record) {
-        this(swarm, input, record.table(), record.limits(), input.items().cut(record.limits()));
-        var request = input.question().request();
-        request.cluster = swarm.cluster().name();
-        request.model.names = record.models();
+        this(swarm, input, record.table(), record.limits(), input.items().cut(record.limits()), record.models());
     }
 
     TableItems.Part part(int number) {
@@ -41,7 +39,10 @@ record PartSource(JobSwarm swarm, ExtractInput input, String table, TableItems.L
     KubeObject create(int number, TaskBudget budget) throws InterruptedException {
         var place = new TablePart(table, number, parts.size());
         try {
-            return input.question()
+            return input.question().with(request -> {
+                request.cluster = swarm.cluster().name();
+                request.model.names = models;
+            })
                     .asPart(items(number), place, budget)
                     .submit(swarm.target(), swarm.api(), swarm.namespace(), swarm.jobs())
                     .task();
@@ -58,7 +59,7 @@ record PartSource(JobSwarm swarm, ExtractInput input, String table, TableItems.L
     void uploadAgain(int number) throws InterruptedException {
         var items = items(number);
         if (items.documents()) {
-            var _ = ItemOptions.upload(items, swarm.api(), swarm.cluster(), Terminal.silent());
+            var _ = ItemRequest.upload(items, swarm.api(), swarm.cluster(), Terminal.silent());
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.table.ItemOptions;
 import io.claudeflow.swarm.client.caller.Scratch;
+import io.claudeflow.swarm.jobs.submit.ItemRequest;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -60,7 +60,7 @@ final class RowItems extends TableItems {
             throw new SwarmException(ErrorCode.INVALID, input + (e instanceof IOException ? " cannot be read: " : ": ")
                     + (e instanceof NoSuchFileException ? "there is no such file" : e.getMessage()), e);
         }
-        ItemOptions.sayRows(rows.count, rows.columns, context.terminal());
+        ItemRequest.sayRows(rows.count, rows.columns, context.terminal());
         return rows;
     }
 

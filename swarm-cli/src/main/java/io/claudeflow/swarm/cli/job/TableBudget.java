@@ -4,12 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.TaskEnd;
+import io.claudeflow.swarm.client.task.TaskPaths;
+import io.claudeflow.swarm.jobs.submit.ModelRequest;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -98,5 +103,21 @@ record TableBudget(TaskBudget total) {
                 one.cost() == null || other.cost() == null
                         ? null
                         : how.apply(one.cost(), other.cost()).setScale(COST_DIGITS, RoundingMode.CEILING));
+    }
+
+    /** Gives the running ones of these tasks equal shares of what all have left of a budget, and returns them. */
+    static List<KubeObject> shareAmong(KubeApi api, TaskBudget total, List<KubeObject> tasks) {
+        var running = tasks.stream().filter(task -> TaskEnd.of(task).isEmpty()).toList();
+        var rest = new TableBudget(total).without(tasks.stream().filter(task -> TaskEnd.of(task).isPresent()).toList());
+        var changed = new ArrayList<KubeObject>();
+        for (var task : running) {
+            var share = rest.without(changed).share(TableBudget.spent(task), 1.0 / (running.size() - changed.size()));
+            var patch = JsonNodeFactory.instance.objectNode();
+            patch.withObject("/spec/budget")
+                    .put("tokens", share.tokens() == null ? null : (Long) Math.max(1, share.tokens()))
+                    .put("cost", share.cost() == null ? null : share.cost().max(ModelRequest.LEAST_COST));
+            changed.add(api.patch(TaskPaths.one(task.namespace(), task.name()), patch));
+        }
+        return changed;
     }
 }

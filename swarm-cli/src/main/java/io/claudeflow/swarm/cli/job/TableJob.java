@@ -1,9 +1,7 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.llm.ModelList;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
-import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.cli.task.table.AnswerTable;
 import io.claudeflow.swarm.cli.task.table.TableCollection;
 import io.claudeflow.swarm.cli.terminal.Terminal;
@@ -19,6 +17,10 @@ import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.TaskWait;
+import io.claudeflow.swarm.jobs.models.ModelList;
+import io.claudeflow.swarm.jobs.run.JobRunner;
+import io.claudeflow.swarm.jobs.run.JobSwarm;
+import io.claudeflow.swarm.jobs.submit.Submission;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.results.TableParts;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -62,19 +64,19 @@ final class TableJob implements Closeable {
     }
 
     /** Runs the table of a command to its end. */
-    static JobRunner.Ended run(CommandContext context, JobRunner runner, ExtractInput input, TableItems.Limits limits,
+    static TableWait.Ended run(CommandContext context, JobRunner runner, ExtractInput input, TableItems.Limits limits,
             @Nullable Duration timeout) throws InterruptedException, IOException {
-        var swarm = runner.connect(input.question().request());
-        try (var _ = swarm.api(); var table = begin(context, swarm, input, limits)) {
-            return table.finish(Objects.requireNonNull(input.question().request().items.outputFile(context)), timeout);
+        var swarm = runner.connect();
+        try (var _ = swarm.api(); var table = begin(context, swarm, runner.models(), input, limits)) {
+            return table.finish(Objects.requireNonNull(input.question().request().items().outputFile(context)), timeout);
         }
     }
 
     /** Starts the table, and returns the name of its first task, with which {@link #follow} goes on. */
     static String create(CommandContext context, JobRunner runner, ExtractInput input, TableItems.Limits limits)
             throws InterruptedException, IOException {
-        var swarm = runner.connect(input.question().request());
-        try (var _ = swarm.api(); var table = begin(context, swarm, input, limits)) {
+        var swarm = runner.connect();
+        try (var _ = swarm.api(); var table = begin(context, swarm, runner.models(), input, limits)) {
             return table.firstName();
         }
     }
@@ -82,9 +84,9 @@ final class TableJob implements Closeable {
     /** Returns the first task of the unfinished table that the same command has begun. */
     static Optional<String> unfinished(CommandContext context, JobRunner runner, ExtractInput input)
             throws InterruptedException {
-        var swarm = runner.connect(input.question().request());
+        var swarm = runner.connect();
         try (var _ = swarm.api()) {
-            return unfinished(context, swarm, identity(swarm, input, input.digest()))
+            return unfinished(context, swarm, identity(swarm, runner.models(), input, input.digest()))
                     .map(found -> found.table() + "-1");
         }
     }
@@ -97,27 +99,27 @@ final class TableJob implements Closeable {
     }
 
     /** The budget is no part of it, so that another one does not make the command pay beside a part that still runs. */
-    private static String identity(JobSwarm swarm, ExtractInput input, String digest) {
+    private static String identity(JobSwarm swarm, List<String> named, ExtractInput input, String digest) {
         var request = input.question().request();
-        var models = request.model.names.isEmpty() ? new ModelList(swarm.cluster()).defaults() : request.model.names;
-        return Sha256.hex(Arrays.asList(digest, swarm.cluster().uid(), swarm.api().person(), request.namePrefix, models,
-                request.items.explode, request.items.sources).toString());
+        var models = named.isEmpty() ? new ModelList(swarm.cluster()).defaults() : named;
+        return Sha256.hex(Arrays.asList(digest, swarm.cluster().uid(), swarm.api().person(), request.namePrefix(), models,
+                request.items().explode(), request.items().sources()).toString());
     }
 
     /** Takes over the unfinished table of the same command, or else begins a new one. */
-    private static TableJob begin(CommandContext context, JobSwarm swarm, ExtractInput input, TableItems.Limits limits)
+    private static TableJob begin(CommandContext context, JobSwarm swarm, List<String> models, ExtractInput input, TableItems.Limits limits)
             throws InterruptedException, IOException {
-        var question = input.question();
+        var question = input.question().with(request -> request.model.names = models);
         var digest = input.digest();
-        var identity = identity(swarm, input, digest);
+        var identity = identity(swarm, models, input, digest);
         var earlier = unfinished(context, swarm, identity).orElse(null);
         var job = input.job().recorded(question);
         var budget = question.budgetOfTable(input.items().contents(), swarm.cluster());
         var record = earlier != null
                 ? earlier.with(job, budget, false)
-                : new TableRecord(question.request().namePrefix + UUID.randomUUID().toString().substring(0, 8),
+                : new TableRecord(question.request().namePrefix() + UUID.randomUUID().toString().substring(0, 8),
                         identity, digest,
-                        context.directory(), job, question.request().model.names, limits, budget, false);
+                        context.directory(), job, models, limits, budget, false);
         var source = new PartSource(swarm, input, record);
         record.save(context);
         if (earlier == null) {
@@ -157,7 +159,7 @@ final class TableJob implements Closeable {
     }
 
     /** Goes on with the table to which a task belongs, also if an earlier process has begun it. */
-    static JobRunner.Ended follow(CommandContext context, JobSwarm swarm, KubeObject part, TableFile file,
+    static TableWait.Ended follow(CommandContext context, JobSwarm swarm, KubeObject part, TableFile file,
             @Nullable Duration timeout) throws InterruptedException {
         try (var table = open(context, swarm, part, false, true)) {
             return table.finish(file, timeout);
@@ -242,7 +244,7 @@ final class TableJob implements Closeable {
     }
 
     /** Waits for all parts, writes their table, and prints the summary. */
-    JobRunner.Ended finish(TableFile file, @Nullable Duration timeout) throws InterruptedException {
+    TableWait.Ended finish(TableFile file, @Nullable Duration timeout) throws InterruptedException {
         var terminal = context.terminal();
         var parts = new TableParts(file, terminal);
         var name = firstName();
@@ -283,7 +285,7 @@ final class TableJob implements Closeable {
         summarize(whole.name(), status, file);
         written.summary().forEach(terminal::say);
         terminal.say(status.usage() == null ? "No model was called." : status.usage().line());
-        return new JobRunner.Ended(swarm.target(), new NamedTask(whole.name(), whole, swarm.cluster()), status,
+        return new TableWait.Ended(swarm.target(), new NamedTask(whole.name(), whole, swarm.cluster()), status,
                 unfinished == 0 ? ExitCode.OK : ExitCode.FAILED,
                 new TaskOutput.PrintedTable(written.runs(), written.table(), written.summary()));
     }

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.jobs.retry.TaskRetry;
+import io.claudeflow.swarm.jobs.run.JobSwarm;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.io.IOException;

@@ -5,10 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.repository.PullRequests;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.submit.MaxCost;
-import io.claudeflow.swarm.cli.task.submit.ScriptFile;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
@@ -20,7 +18,11 @@ import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.client.yaml.ManifestReader;
+import io.claudeflow.swarm.jobs.repository.PullRequests;
 import io.claudeflow.swarm.jobs.retry.TaskRetry;
+import io.claudeflow.swarm.jobs.run.JobSwarm;
+import io.claudeflow.swarm.jobs.submit.ModelRequest;
+import io.claudeflow.swarm.jobs.submit.ScriptFile;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -100,7 +102,7 @@ public final class TaskRetryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        MaxCost.check(maxCost);
+        ModelRequest.checkMaxCost(maxCost);
         var table = output == null
                 ? null
                 : new TableFile(context.resolve(output), true, item -> all || items.contains(item));

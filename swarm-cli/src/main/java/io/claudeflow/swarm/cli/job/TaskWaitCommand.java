@@ -9,13 +9,14 @@ import io.claudeflow.swarm.cli.up.AutoStart;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.target.RunRecord;
-import io.claudeflow.swarm.client.task.Clusters;
-import io.claudeflow.swarm.client.task.FollowedJobs;
 import io.claudeflow.swarm.client.task.Jobs;
-import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskFolder;
 import io.claudeflow.swarm.client.task.Tasks;
+import io.claudeflow.swarm.jobs.fix.FixDelivery;
+import io.claudeflow.swarm.jobs.fix.FixJob;
+import io.claudeflow.swarm.jobs.run.JobRunner;
+import io.claudeflow.swarm.jobs.run.SwarmSource;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,28 +106,21 @@ public final class TaskWaitCommand implements Callable<Integer> {
         Usage.require(root != null || folder == null && !apply,
                 task.name()
                         + " has not got the files of a folder, so --folder and --apply do not go with it; use --patch");
-        if (root != null) {
-            TaskFolder.requireSame(task, root);
-        }
         var ending = new WaitCommand(context).with("--patch", fixes && root == null)
                 .with("--folder", root)
                 .with("--apply", apply)
                 .with("--output", output)
                 .with("--report", report);
-        try (var jobs = new FollowedJobs(terminal)) {
-            jobs.hint(_ -> ending.of(task) + api.selection(task.namespace()));
-            var swarm = new Clusters(api, task.namespace()).of(task);
-            var file = fixes || table != null ? table : new TableFile(Path.of(TableFile.STANDARD_OUTPUT));
-            var target = where.selection().target(context);
-            var ended = file != null && TablePart.of(task).isPresent()
-                    ? TableJob.follow(context, new JobSwarm(target, api, swarm, jobs), task, file, timeout)
-                    : JobRunner.Ended.of(target, swarm,
-                            new TaskOutput(api, terminal, null, file).awaitJob(new NamedTask(task.name(), task, swarm),
-                                    timeout,
-                                    jobs));
-            return JobOptions.finish(
-                    fixes ? new FixPatch(context, root, apply).finish(ended) : JobReport.ofTable(ended, terminal),
-                    report, context);
+        try (var runner = new JobRunner(context, SwarmSource.running(where.selection()))) {
+            runner.jobs().hint(_ -> ending.of(task) + api.selection(task.namespace()));
+            if (fixes) {
+                var delivered = new FixDelivery(context, apply, new PatchPrinter(terminal))
+                        .deliver(FixJob.follow(runner, task.name(), root, timeout));
+                return JobOptions.finish(delivered.report(terminal.warnings()), report, context);
+            }
+            var ended = TableWait.follow(context, runner, task.name(), null,
+                    table == null ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : table, timeout);
+            return JobOptions.finish(TableWait.report(ended, terminal.warnings()), report, context);
         }
     }
 }

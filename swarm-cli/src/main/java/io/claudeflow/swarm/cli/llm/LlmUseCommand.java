@@ -5,6 +5,8 @@ import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.jobs.models.ModelConnection;
+import io.claudeflow.swarm.jobs.models.ModelRollout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.llm;
 
 import io.claudeflow.swarm.api.v1alpha1.schema.Patterns;
 import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.jobs.models.WantedModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  * method after each value, with all values of that option so far.
  */
 public final class ModelArguments {
-    private static final int MIN_CONTEXT = 1_024;
-    private static final int MAX_CONTEXT = 10_000_000;
-
     private List<String> names = List.of();
     private final List<Value> contexts = new ArrayList<>();
     private final List<Value> endpoints = new ArrayList<>();
@@ -44,10 +42,6 @@ public final class ModelArguments {
         addNew(all, contexts);
     }
 
-    static boolean isContext(int tokens) {
-        return tokens >= MIN_CONTEXT && tokens <= MAX_CONTEXT;
-    }
-
     /** The context of a job that names no model; null: none was given. Throws Invalid. */
     public @Nullable Integer contextOfDefault() {
         Usage.require(contexts.size() <= 1, "--context is given twice; put each one after its own --model");
@@ -55,7 +49,7 @@ public final class ModelArguments {
     }
 
     private static @Nullable Integer tokens(@Nullable String context) {
-        Usage.require(context == null || context.matches("[0-9]{1,8}") && isContext(Integer.parseInt(context)),
+        Usage.require(context == null || context.matches("[0-9]{1,8}") && WantedModel.isContext(Integer.parseInt(context)),
                 "--context is " + context + ", but has to be a number of tokens from 1024 to 10000000, such as 32768");
         return context == null ? null : Integer.valueOf(context);
     }

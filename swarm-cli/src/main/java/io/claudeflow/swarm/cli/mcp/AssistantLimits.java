@@ -4,7 +4,7 @@ import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.input.PrivateOptions;
-import io.claudeflow.swarm.cli.task.submit.TaskRequest;
+import io.claudeflow.swarm.jobs.submit.TaskRequest;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -50,16 +50,15 @@ record AssistantLimits(CommandContext context, PrivateOptions borrowed, boolean 
         return context.directory();
     }
 
-    /** Standard input carries the protocol, so no task reads it. */
-    void applyTo(TaskRequest request) {
+    void applyTo(TaskRequest.Builder request) {
         request.namePrefix = NAME_PREFIX + request.namePrefix;
         request.alwaysBudgeted = true;
         request.sandbox = true;
         request.network = network ? Boolean.TRUE : null;
-        request.model.stdin = false;
         request.inputs.confined = true;
         if (!request.inputs.paths.isEmpty()) {
-            request.inputs.named = borrowed;
+            request.inputs.borrowPaths = borrowed.paths;
+            request.inputs.variables = borrowed.variables;
         }
     }
 

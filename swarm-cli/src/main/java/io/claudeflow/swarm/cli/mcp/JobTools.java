@@ -5,15 +5,18 @@ import static io.claudeflow.swarm.client.caller.Usage.require;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.job.ExtractDocuments;
 import io.claudeflow.swarm.cli.job.ExtractJob;
-import io.claudeflow.swarm.cli.job.FixJob;
-import io.claudeflow.swarm.cli.job.FixPatch;
-import io.claudeflow.swarm.cli.job.JobReport;
-import io.claudeflow.swarm.cli.job.JobRunner;
 import io.claudeflow.swarm.cli.job.ModelOptions;
+import io.claudeflow.swarm.cli.job.PatchPrinter;
+import io.claudeflow.swarm.cli.job.TableWait;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.submit.Submission;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.target.SwarmSelection;
+import io.claudeflow.swarm.jobs.fix.FixDelivery;
+import io.claudeflow.swarm.jobs.fix.FixJob;
+import io.claudeflow.swarm.jobs.fix.FixOutcome;
+import io.claudeflow.swarm.jobs.fix.FixRequest;
+import io.claudeflow.swarm.jobs.run.JobReport;
+import io.claudeflow.swarm.jobs.run.JobRunner;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.tables.table.OutputTable;
 import java.nio.file.Path;
@@ -73,7 +76,7 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
     }
 
     private JobRunner runner(CommandContext context, Arguments arguments, CompletableFuture<Void> cancelled) {
-        var runner = new JobRunner(context, where, model, arguments.texts("models"));
+        var runner = new JobRunner(context, model.source(context, where, arguments.texts("models")));
         var _ = cancelled.thenRun(runner.jobs()::cancel);
         return runner;
     }
@@ -84,22 +87,20 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
             try (var runner = runner(context, arguments, cancelled)) {
                 if (call.task == null) {
                     require(arguments.has("check"), "give check, the command that has to pass");
-                    var request = fixJob(arguments).request(context);
-                    limits.applyTo(request);
-                    call.task = runner.create(new Submission(request, context));
+                    call.task = FixJob.confined(fixRequest(arguments), context, limits::applyTo).start(runner);
                 }
-                call.report = new FixPatch(context, limits.folder(), arguments.flag("apply"))
-                        .finish(runner.follow(call.task, null, arguments.timeLeft()));
+                var outcome = FixJob.follow(runner, call.task, limits.folder(), arguments.timeLeft());
+                call.report = new FixDelivery(context, arguments.flag("apply"), new PatchPrinter(context.terminal()))
+                        .deliver(outcome)
+                        .report(context.terminal().warnings());
                 // The report has the outcome and the model's reason, so the call itself has not failed.
-                return call.report.json().path("outcome").asText().equals(FixPatch.NO_CHANGES)
-                        ? ExitCode.OK
-                        : call.report.exitCode();
+                return outcome instanceof FixOutcome.NoChanges ? ExitCode.OK : call.report.exitCode();
             }
         });
     }
 
-    private static FixJob fixJob(Arguments arguments) {
-        var job = new FixJob();
+    private static FixRequest fixRequest(Arguments arguments) {
+        var job = new FixRequest.Builder();
         job.check = arguments.json().path("check").asText();
         job.prompt = arguments.text("prompt");
         job.candidates = arguments.number("candidates");
@@ -112,7 +113,7 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
         job.timeout = arguments.text("timeout");
         job.tokens = arguments.tokens();
         job.maxCost = arguments.maxCost();
-        return job;
+        return job.build();
     }
 
     SwarmTools.Result extract(Arguments arguments, CompletableFuture<Void> cancelled) {
@@ -126,8 +127,9 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
                         call.task = input.create(runner, context);
                     }
                 }
-                call.report = JobReport.ofTable(runner.follow(call.task, file, arguments.timeLeft()),
-                        context.terminal());
+                call.report = TableWait.report(
+                        TableWait.follow(context, runner, call.task, null, file, arguments.timeLeft()),
+                        context.terminal().warnings());
                 summarizeRows(call.report);
                 return call.report.exitCode();
             }

@@ -6,14 +6,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
-import io.claudeflow.swarm.cli.task.submit.ScriptFile;
-import io.claudeflow.swarm.cli.task.submit.Submission;
-import io.claudeflow.swarm.cli.task.submit.TaskRequest;
 import io.claudeflow.swarm.cli.up.AutoStart;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.Tasks;
+import io.claudeflow.swarm.jobs.submit.ScriptFile;
+import io.claudeflow.swarm.jobs.submit.Submission;
+import io.claudeflow.swarm.jobs.submit.TaskRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -128,7 +128,7 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
 
     private TaskRequest request(String name, Arguments arguments) {
         require(arguments.has("script") != arguments.has("prompt"), "give either script or prompt");
-        var request = new TaskRequest();
+        var request = new TaskRequest.Builder();
         var script = arguments.text("script");
         var rows = arguments.text("rows");
         request.name = name;
@@ -160,7 +160,7 @@ record SwarmTools(CapturedCommand swarm, ServiceOptions where, AssistantLimits l
         request.items.cut = arguments.trueOrNull("cut");
         request.items.sources = arguments.trueOrNull("sources");
         limits.applyTo(request);
-        return request;
+        return request.build();
     }
 
     private Result await(String task, Arguments arguments, String note) {

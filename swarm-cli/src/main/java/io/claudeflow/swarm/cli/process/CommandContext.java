@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.process;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.Listener;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -21,5 +22,10 @@ public record CommandContext(Terminal terminal, Map<String, String> variables, P
     @Override
     public Listener listener() {
         return terminal;
+    }
+
+    @Override
+    public InputStream input() {
+        return System.in;
     }
 }

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.resource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.carry.CarryOver;
-import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.input.InputOptions;
@@ -14,6 +13,8 @@ import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.Clusters;
 import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.client.yaml.ManifestReader;
+import io.claudeflow.swarm.jobs.models.ModelSetting;
+import io.claudeflow.swarm.jobs.submit.InputRequest;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class ApplyCommand implements Callable<Integer> {
         "--filename"}, required = true, arity = "1..*", paramLabel = "FILE", description = "YAML or JSON files, folders of them, or - for standard input.")
     private List<String> files = List.of();
     @Mixin
-    private InputOptions inputs = new InputOptions();
+    private InputOptions inputOptions = new InputOptions();
 
     @Option(names = "--dry-run", description = "Only ask the API server what it would do; change nothing.")
     private boolean dryRun;
@@ -43,7 +44,8 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var manifests = new ManifestReader(context::resolve).read(files);
+        var inputs = inputOptions.request();
+        var manifests = new ManifestReader(context).read(files);
         Usage.require(!inputs.given() || manifests.stream().anyMatch(manifest -> manifest.kind().equals("SwarmTask")),
                 "--input is for SwarmTasks, and the files have none");
         int exit = ExitCode.OK;
@@ -64,7 +66,7 @@ public final class ApplyCommand implements Callable<Integer> {
                                 manifest.namespace().isEmpty() ? namespace : manifest.namespace())
                                 .choose(spec.path("clusterRef").textValue());
                         var read = inputs.read(context);
-                        InputOptions.upload(read, spec, api, cluster, context.terminal());
+                        InputRequest.upload(read, spec, api, cluster, context.terminal());
                         inputs.borrow(read, spec, true, where.server.target(context), context);
                     } else if (manifest.kind().equals("SwarmTask")
                             && manifest.json().path("spec") instanceof ObjectNode spec && !spec.has("inputs")) {
@@ -106,7 +108,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 .filter(input -> input.has("upload"))
                 .forEach(input -> spec.withArrayProperty("inputs").add(input));
         if (spec.has("inputs")) {
-            if (!earlier.text("spec.borrow").isEmpty() && !inputs.replacesBorrowed()) {
+            if (!earlier.text("spec.borrow").isEmpty() && !inputOptions.request().replacesBorrowed()) {
                 spec.put("borrow", earlier.text("spec.borrow"));
             }
             context.terminal()

@@ -99,7 +99,7 @@ public final class DeleteCommand implements Callable<Integer> {
     private List<Deletion> ofFiles(KubeApi api) {
         var discovery = io.claudeflow.swarm.client.kube.Discovery.of(api);
         var deletions = new ArrayList<Deletion>();
-        for (var manifest : new ManifestReader(context::resolve).read(files).reversed()) {
+        for (var manifest : new ManifestReader(context).read(files).reversed()) {
             var type = discovery.byKind(manifest.apiVersion(), manifest.kind())
                     .orElseThrow(() -> new SwarmException(ErrorCode.INVALID, manifest.place("kind")
                             + ": the API server does not know " + manifest.apiVersion() + " " + manifest.kind()));

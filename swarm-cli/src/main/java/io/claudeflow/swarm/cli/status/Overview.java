@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.status;
 
-import io.claudeflow.swarm.cli.llm.ModelList;
 import io.claudeflow.swarm.cli.task.history.TaskRow;
 import io.claudeflow.swarm.cli.task.history.TaskTable;
 import io.claudeflow.swarm.cli.terminal.Columns;
@@ -16,6 +15,7 @@ import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.Templates;
+import io.claudeflow.swarm.jobs.models.ModelList;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.codes.TaskCodes;

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.terminal;
 
 import io.claudeflow.swarm.client.caller.Listener;
+import java.io.Console;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -164,6 +165,16 @@ public final class Terminal implements Listener {
         err.flush();
     }
 
+    @Override
+    public void alert(String message) {
+        say(Paint.BAD.on(message, colour));
+    }
+
+    @Override
+    public int maxProgressLines() {
+        return Math.max(1, rows() - 1);
+    }
+
     /** Writes a warning on one line. */
     @Override
     public void warn(String text) {
@@ -171,6 +182,7 @@ public final class Terminal implements Listener {
     }
 
     /** The same for a warning whose line begins with another label. */
+    @Override
     public synchronized void warn(String label, String text) {
         warnings.add(text.replaceAll("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069]", " "));
         say(label + warnings.getLast());
@@ -227,6 +239,15 @@ public final class Terminal implements Listener {
                 .map(console -> console.readLine("%s ", question))
                 .map(String::strip)
                 .filter(answer -> !answer.isEmpty());
+    }
+
+    @Override
+    public Optional<String> askSecret(String question) {
+        return Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .map(console -> console.readPassword("%s ", question))
+                .map(String::new)
+                .filter(answer -> !answer.isBlank());
     }
 
     /** Whether to use colours. */

@@ -67,7 +67,7 @@ final class Foreground {
         if (request.monitoring()) {
             var _ = LocalPrometheus.program(context);
         }
-        return request.files().isEmpty() ? List.of() : new ManifestReader(context::resolve).read(request.files());
+        return request.files().isEmpty() ? List.of() : new ManifestReader(context).read(request.files());
     }
 
     /** A signal during the start waits for its end, because Redis may run already, and would be left behind. */

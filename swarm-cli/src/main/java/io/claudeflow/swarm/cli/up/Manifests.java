@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.cli.up;
 
 import io.claudeflow.swarm.cli.carry.CarryOver;
-import io.claudeflow.swarm.cli.llm.ModelSetting;
 import io.claudeflow.swarm.cli.status.ConditionSeverity;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.kube.Applier;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.yaml.Manifest;
+import io.claudeflow.swarm.jobs.models.ModelSetting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

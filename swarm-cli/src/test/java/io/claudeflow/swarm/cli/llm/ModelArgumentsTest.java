@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.jobs.models.WantedModel;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,8 @@ import io.claudeflow.swarm.cli.CapturedShell;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.jobs.models.ModelSelection;
+import io.claudeflow.swarm.jobs.models.WantedModel;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.spec.LanguageModels;

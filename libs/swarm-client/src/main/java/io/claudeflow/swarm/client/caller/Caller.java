@@ -3,6 +3,7 @@ package io.claudeflow.swarm.client.caller;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -20,9 +21,23 @@ public interface Caller {
     /** The working directory, which is absolute. */
     Path directory();
 
+    /** The bytes that a file with the name {@code -} stands for. A command returns its standard input. */
+    InputStream input();
+
+    /** Returns a caller whose {@link #input} is empty. */
     static Caller of(Listener listener, Map<String, String> variables, Path directory) {
-        record Given(Listener listener, Map<String, String> variables, Path directory) implements Caller {}
-        return new Given(listener, Map.copyOf(variables), directory);
+        return of(listener, variables, directory, InputStream.nullInputStream());
+    }
+
+    private static Caller of(Listener listener, Map<String, String> variables, Path directory, InputStream input) {
+        record Given(Listener listener, Map<String, String> variables, Path directory,
+                InputStream input) implements Caller {}
+        return new Given(listener, Map.copyOf(variables), directory, input);
+    }
+
+    /** Returns the same caller in another working directory. */
+    default Caller in(Path otherDirectory) {
+        return of(listener(), variables(), otherDirectory, input());
     }
 
     /** The variable's value; null if it is not set or blank. */
@@ -46,7 +61,7 @@ public interface Caller {
         return name == null ? "swarm" : name;
     }
 
-    /** The user's home directory(). */
+    /** The user's home directory. */
     default Path home() {
         var home = variable("HOME");
         return Path.of(home != null ? home : System.getProperty("user.home"));
@@ -61,14 +76,14 @@ public interface Caller {
         }
     }
 
-    /** Resolves a path from the command line against the working directory(). */
+    /** Resolves a path from the command line against the working directory. */
     default Path resolve(Path path) {
         return directory().resolve(path).normalize();
     }
 
     /** The bytes of a file, or for {@code -} of standard input. Throws Invalid, also if there are more than {@code most}. */
     default byte[] read(String file, int most) {
-        try (var in = file.equals("-") ? System.in : Files.newInputStream(resolve(Path.of(file)))) {
+        try (var in = file.equals("-") ? input() : Files.newInputStream(resolve(Path.of(file)))) {
             var bytes = in.readNBytes(most);
             Usage.require(bytes.length < most || in.read() < 0, file + " has more than " + (most >> 20) + " MiB");
             return bytes;

@@ -22,6 +22,16 @@ public interface Listener {
     /** Reports something that the person should know, although the call goes on. */
     void warn(String warning);
 
+    /** Reports a warning whose line begins with its own label, such as {@code rows: }. */
+    default void warn(String label, String warning) {
+        warn(warning);
+    }
+
+    /** Reports something that the person must not overlook. */
+    default void alert(String message) {
+        say(message);
+    }
+
     /** Whether {@link #show} has an effect. Otherwise progress is reported now and then with {@link #say}. */
     default boolean showsProgress() {
         return false;
@@ -29,6 +39,11 @@ public interface Listener {
 
     /** Shows the present progress, in the place of the lines that were shown before. */
     default void show(List<String> lines) {}
+
+    /** How many lines of progress can be shown at once. */
+    default int maxProgressLines() {
+        return Integer.MAX_VALUE;
+    }
 
     /** Removes the progress that is shown. */
     default void clear() {}
@@ -40,6 +55,11 @@ public interface Listener {
 
     /** Returns the answer of a person, or nothing if nobody can be asked or the answer is empty. */
     default Optional<String> ask(String question) {
+        return Optional.empty();
+    }
+
+    /** The same as {@link #ask} for an answer that must not be shown. */
+    default Optional<String> askSecret(String question) {
         return Optional.empty();
     }
 

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.client.yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -29,11 +29,10 @@ public final class ManifestReader {
     private static final int MAX_BYTES = 16 << 20;
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Zs}\\u200B&&[^ ]]");
 
-    private final UnaryOperator<Path> resolve;
+    private final Caller caller;
 
-    /** {@code resolve} makes a path from the command line absolute. */
-    public ManifestReader(UnaryOperator<Path> resolve) {
-        this.resolve = resolve;
+    public ManifestReader(Caller caller) {
+        this.caller = caller;
     }
 
     /** Reads the objects of these files, in order; a folder stands for its .yaml, .yml and .json files, sorted by name. */
@@ -44,7 +43,7 @@ public final class ManifestReader {
                 manifests.addAll(parse("standard input", standardInput()));
                 continue;
             }
-            var path = resolve.apply(Path.of(file));
+            var path = caller.resolve(Path.of(file));
             if (Files.isDirectory(path)) {
                 for (var inside : listed(file, path)) {
                     manifests.addAll(parse(Path.of(file).resolve(inside.getFileName()).toString(), text(file, inside)));
@@ -56,9 +55,9 @@ public final class ManifestReader {
         return manifests;
     }
 
-    private static String standardInput() {
+    private String standardInput() {
         try {
-            return decoded("standard input", System.in);
+            return decoded("standard input", caller.input());
         } catch (IOException e) {
             throw wrong("standard input cannot be read: " + e.getMessage(), e);
         }

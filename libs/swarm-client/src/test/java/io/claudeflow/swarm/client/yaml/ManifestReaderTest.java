@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
+import io.claudeflow.swarm.client.caller.Caller;
+import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,13 +125,13 @@ class ManifestReaderTest {
         Files.writeString(folder.resolve("b.yaml"), HEAD.replace("name: a", "name: b"));
         Files.writeString(folder.resolve("a.yml"), HEAD);
         Files.writeString(folder.resolve("README.md"), "no");
-        var manifests = new ManifestReader(folder::resolve).read(List.of("."));
+        var manifests = new ManifestReader(Caller.of(Listener.SILENT, Map.of(), folder)).read(List.of("."));
         assertEquals(List.of("a", "b"), manifests.stream().map(Manifest::name).toList());
     }
 
     @Test
     void aFileIsReadAsItWasSavedOrTheCauseIsNamed(@TempDir Path folder) throws IOException {
-        var reader = new ManifestReader(folder::resolve);
+        var reader = new ManifestReader(Caller.of(Listener.SILENT, Map.of(), folder));
         var text = HEAD + "data: {city: Köln}\r\n";
         Files.writeString(folder.resolve("wide"), text, StandardCharsets.UTF_16);
         assertEquals("Köln", reader.read(List.of("wide")).getFirst().json().at("/data/city").asText());

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.cli.task.history;
 
-import io.claudeflow.swarm.cli.task.patch.Distrust;
-import io.claudeflow.swarm.cli.task.patch.EarlierVerdicts;
 import io.claudeflow.swarm.cli.terminal.Line;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeObject;
@@ -9,6 +7,8 @@ import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.client.task.Interrupted;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskStatus;
+import io.claudeflow.swarm.jobs.patch.Distrust;
+import io.claudeflow.swarm.jobs.patch.EarlierVerdicts;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import java.util.ArrayList;

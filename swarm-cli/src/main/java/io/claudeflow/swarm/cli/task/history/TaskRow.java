@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.cli.task.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.llm.ModelCheck;
 import io.claudeflow.swarm.cli.terminal.Line;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.Templates;
+import io.claudeflow.swarm.jobs.models.ModelCheck;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;

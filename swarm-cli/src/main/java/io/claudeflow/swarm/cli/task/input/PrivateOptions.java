@@ -11,8 +11,4 @@ public final class PrivateOptions {
 
     @Option(names = "--env", paramLabel = "NAME", description = "On a local swarm, give commands this variable of your terminal; may be repeated. Its value is not stored in the task. Secrets are masked.")
     public List<String> variables = List.of();
-
-    boolean given() {
-        return !paths.isEmpty() || !variables.isEmpty();
-    }
 }

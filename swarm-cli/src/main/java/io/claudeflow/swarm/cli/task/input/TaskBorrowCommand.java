@@ -20,7 +20,7 @@ public final class TaskBorrowCommand implements Callable<Integer> {
     private ServerOptions where = new ServerOptions();
 
     @Mixin
-    private InputOptions inputs = new InputOptions();
+    private InputOptions options = new InputOptions();
 
     public TaskBorrowCommand(CommandContext context) {
         this.context = context;
@@ -29,6 +29,7 @@ public final class TaskBorrowCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var spec = JsonNodeFactory.instance.objectNode();
+        var inputs = options.request();
         var _ = inputs.given();
         inputs.borrow(inputs.read(context), spec, true, where.target(context), context);
         spec.optional("borrow").map(JsonNode::asText).ifPresent(context.terminal()::line);

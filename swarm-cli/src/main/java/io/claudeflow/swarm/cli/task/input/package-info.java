@@ -1,4 +1,4 @@
-/** The inputs of a task: their options, their upload, and what is borrowed for them. */
+/** The options for the inputs of a task, and {@code swarm task borrow}. */
 @NullMarked
 package io.claudeflow.swarm.cli.task.input;
 

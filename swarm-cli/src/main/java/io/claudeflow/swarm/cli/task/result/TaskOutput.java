@@ -2,27 +2,24 @@ package io.claudeflow.swarm.cli.task.result;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
-import io.claudeflow.swarm.cli.task.patch.CandidateProgress;
-import io.claudeflow.swarm.cli.task.patch.Distrust;
-import io.claudeflow.swarm.cli.task.repository.PullRequests;
 import io.claudeflow.swarm.cli.task.table.AnswerTable;
 import io.claudeflow.swarm.cli.task.table.RepositoryTable;
 import io.claudeflow.swarm.cli.task.table.TableCollection;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.FollowedJobs;
 import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.NamedTask;
-import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.TaskView;
 import io.claudeflow.swarm.client.task.TaskWait;
 import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.client.task.Templates;
+import io.claudeflow.swarm.jobs.patch.Distrust;
+import io.claudeflow.swarm.jobs.result.TaskFollower;
 import io.claudeflow.swarm.jobs.table.answers.Explode;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.items.Sample;
@@ -32,20 +29,12 @@ import io.claudeflow.swarm.jobs.table.results.RowsToCheck;
 import io.claudeflow.swarm.jobs.table.results.TableParts;
 import io.claudeflow.swarm.jobs.table.results.TaskRuns;
 import io.claudeflow.swarm.jobs.table.results.WorkbookRuns;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
-import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.tables.table.CsvWriter;
 import io.claudeflow.swarm.tables.table.OutputTable;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +46,6 @@ public final class TaskOutput {
     private final Terminal terminal;
     private final @Nullable Sample sample;
     private final @Nullable TableFile file;
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     /**
      * @param runs those of the table that was printed or written; empty if there was none
@@ -114,130 +102,75 @@ public final class TaskOutput {
 
     private int await(@Nullable KubeObject resource, NamedTask.Lookup task, @Nullable Duration timeout)
             throws InterruptedException {
-        var progress = new CandidateProgress(api, task, terminal, this::warn);
+        var follower = new TaskFollower(api, terminal, task, false);
         try (var jobs = resource != null && Jobs.kind(resource).isPresent()
                 ? FollowedJobs.withoutRepetition(terminal)
                 : null) {
             if (jobs != null && file != null) {
                 jobs.hint(job -> withFile("wait", job.name(), file) + api.selection(job.namespace()));
             }
-            return print(task, follow(resource, task, progress, timeout, false, jobs), progress, false).exitCode();
+            return print(task, follower.await(resource, timeout, jobs, tableLater(resource)), follower, false)
+                    .exitCode();
         }
     }
 
-    /** Waits like {@link #await}, with less progress, and with the tokens at the end. The job itself says what becomes of a patch. */
+    /** Waits like {@link #await}, with less progress, and with the tokens at the end.  */
     public Printed awaitJob(NamedTask task, @Nullable Duration timeout, FollowedJobs jobs) throws InterruptedException {
-        var progress = new CandidateProgress(api, () -> task, terminal, this::warn).brief();
-        var ended = follow(task.resource(), () -> task, progress, timeout, true, jobs);
+        var follower = new TaskFollower(api, terminal, () -> task, true);
+        var ended = follower.await(task.resource(), timeout, jobs, tableLater(task.resource()));
         jobs.requireNotInterrupted();
-        var printed = print(() -> task, ended, progress, true);
-        var usage = ended.status().usage();
-        if (!ended.status().hasCandidates()) {
-            terminal.say(usage == null ? "No model was called." : usage.line());
-        }
+        var printed = print(() -> task, ended, follower, true);
+        follower.sayUsage(ended);
         return printed;
     }
 
-    private TaskView follow(@Nullable KubeObject resource, NamedTask.Lookup task, CandidateProgress progress,
-            @Nullable Duration timeout, boolean job, @Nullable FollowedJobs jobs) throws InterruptedException {
-        if (resource != null) {
-            Templates.refuseEndless(resource);
-        }
-        if (resource != null && jobs != null) {
-            jobs.follow(api, resource);
-        }
-        TaskView ended;
-        try (progress) {
-            var wait = new TaskWait(api, terminal).brief(job).followedBy(jobs).observedBy(progress::observe);
-            if (resource == null) {
-                var named = task.get();
-                ended = wait.await(named, () -> Services.hivemind(api, named.swarm()), timeout);
-            } else {
-                ended = wait.await(resource.namespace(), resource.name(), timeout);
-            }
-        } catch (SwarmException e) {
-            if (resource != null && e.code().blame() != ErrorCode.Blame.USER) {
-                var selection = api.selection(resource.namespace());
-                if (file != null) {
-                    terminal.say("The task is not lost. To get its table later: "
-                            + withFile("wait", resource.name(), file) + selection);
-                } else if (job) {
-                    terminal.say("The task is not lost. To get its patch when it has ended: swarm task diff "
-                            + resource.name() + selection);
-                }
-            }
-            throw e;
-        }
-        return ended;
+    private @Nullable String tableLater(@Nullable KubeObject task) {
+        return task == null || file == null ? null : "To get its table later: " + withFile("wait", task.name(), file);
     }
 
-    private Printed print(NamedTask.Lookup task, TaskView ended, CandidateProgress progress, boolean job)
+    private Printed print(NamedTask.Lookup task, TaskView ended, TaskFollower follower, boolean job)
             throws InterruptedException {
         var swarmTask = ended.resource();
         if (swarmTask != null && Templates.hasRepositories(swarmTask)) {
-            return new Printed(ended, printRepositories(swarmTask, ended.status()), PrintedTable.NONE);
+            return new Printed(ended, printRepositories(swarmTask, ended.status(), follower), PrintedTable.NONE);
         }
         var status = ended.status();
-        warn(ended.costWarnings());
-        var verdict = status.hasCandidates()
-                ? new TaskVerdict(api, selection(ended)).lines(task, ended, progress)
-                : List.<String>of();
+        var verdict = follower.readVerdict(ended);
+        var selection = follower.selection(ended);
         var end = TaskEnd.of(ended).orElseThrow();
-        var table = printTable(task, ended);
+        var table = printTable(task, ended, follower);
         var rows = table.runs();
-        if (job && status.hasCandidates()) {
-            // Standard output is for the patch.
-            // Without a patch, the job ends with the model's answer.
-            if (status.result().hasChanges()) {
-                wholeResult(task, status.result()).lines().map(Phrases::printable).forEach(terminal::say);
-            }
-        } else {
-            printResult(task, ended, !rows.isEmpty());
-        }
-        // The verdict says that a patch is not proven.
-        warn(status.warnings().stream().filter(warning -> !warning.equals(status.proof())).toList());
-        if (job && (status.stoppedAsPassing() || status.stoppedAsMissing())) {
-            return new Printed(ended, end.exitCode(), table);
-        }
-        terminal.say(status.hasCandidates()
-                ? end.sentence().lines().map(Phrases::printable).collect(Collectors.joining("\n"))
-                : end.sentence());
-        var reuse = status.reuse();
-        if (reuse != null) {
-            boolean retried = swarmTask != null && swarmTask.json().path("spec").has("rerun");
-            terminal.say("Items: " + reuse.reused() + " reused, " + reuse.ran() + " run."
-                    + (retried ? " These counts include the runs before the retry." : ""));
-        }
+        printResult(follower, ended, !rows.isEmpty());
+        follower.warnOf(status);
+        follower.sayEnd(ended);
         if (file != null && sample == null
                 && rows.stream()
                         .anyMatch(row -> !row.path("phase").asText().equals("Completed") && !UnreadMarks.isCut(row)
                                 && !row.path("message").asText().contains(ResultFlaws.LIST_TOO_LONG))) {
             terminal.say(
                     "To repeat what has failed, and write the table again: " + withFile("retry", ended.name(), file)
-                            + selection(ended));
+                            + selection);
         }
         if (file != null && rows.isEmpty()) {
             terminal.warn(file.path() + " was not written, because the task has no items that have run");
         }
         if (rows.isEmpty() && ended.hasItems()) {
-            terminal.say("For a table of its items: swarm task items " + ended.name() + " -o csv" + selection(ended));
+            terminal.say("For a table of its items: swarm task items " + ended.name() + " -o csv" + selection);
         }
         if (sample != null) {
             sample.projection(status, rows).forEach(terminal::say);
         }
-        verdict.stream().map(Phrases::printable).forEach(terminal::say);
-        var delivery = swarmTask == null ? List.<String>of() : PullRequests.outcome(swarmTask, selection(ended));
-        delivery.forEach(line -> terminal.say(line.replaceAll("[\\p{Cc}\\p{Cf}]", "?")));
-        if (!job && delivery.isEmpty() && end.exitCode() == 0 && status.result().hasChanges()) {
+        boolean delivers = follower.sayVerdict(verdict, ended);
+        if (!job && !delivers && end.exitCode() == 0 && status.result().hasChanges()) {
             var distrust = swarmTask != null
                     ? Distrust.ofEnded(api, swarmTask, task)
                     : status.isDistrusted() ? new Distrust(List.of(status.proof())) : Distrust.NONE;
             if (distrust.exists()) {
                 distrust.explain(terminal);
-                Distrust.sayCommands(terminal, "swarm task diff " + selected(ended), "", false);
+                Distrust.sayCommands(terminal, "swarm task diff " + ended.name() + selection, "", false);
                 return new Printed(ended, ExitCode.FAILED, table);
             }
-            terminal.say("To get its changes: swarm task diff " + selected(ended) + " | git apply");
+            terminal.say("To get its changes: swarm task diff " + ended.name() + selection + " | git apply");
             if (swarmTask != null && swarmTask.json().path("spec").has("continues")) {
                 terminal.say(
                         "They include the patch of the task that it continues. If you have applied that, undo it first with git apply --reverse.");
@@ -248,30 +181,19 @@ public final class TaskOutput {
         return new Printed(ended, lacksAnswers ? ExitCode.FAILED : end.exitCode(), table);
     }
 
-    /** The task's name with the options that select its swarm, so that a hint can be copied. */
-    private String selected(TaskView task) {
-        return task.name() + selection(task);
-    }
-
-    private String selection(TaskView task) {
-        var resource = task.resource();
-        return api.selection(resource == null ? api.namespace() : resource.namespace());
-    }
-
     private static String withFile(String command, String task, TableFile table) {
         return "swarm task " + command + " " + task + " --output '" + table.path().toString().replace("'", "'\\''")
                 + "'";
     }
 
     /** The result of a template is the table of its repositories. */
-    private int printRepositories(KubeObject ended, TaskStatus status) {
+    private int printRepositories(KubeObject ended, TaskStatus status, TaskFollower follower) {
         var end = TaskEnd.of(ended).orElseThrow();
         var table = RepositoryRows.read(api, ended);
         if (!table.rows().isEmpty()) {
             RepositoryTable.print(terminal, table, false);
         }
-        // The verdict says that a patch is not proven.
-        warn(status.warnings().stream().filter(warning -> !warning.equals(status.proof())).toList());
+        follower.warnOf(status);
         terminal.say(end.sentence());
         if (status.usage() != null) {
             terminal.say(status.usage().line());
@@ -290,7 +212,9 @@ public final class TaskOutput {
     }
 
     /** The result of a sample, and of a task with rows or --explode, is a table, unless a prompt has combined them. */
-    private PrintedTable printTable(NamedTask.Lookup task, TaskView ended) throws InterruptedException {
+    private PrintedTable printTable(NamedTask.Lookup task, TaskView ended, TaskFollower follower)
+            throws InterruptedException {
+        var selection = follower.selection(ended);
         boolean combines = ended.hasOwnStep();
         boolean asked = file != null || sample != null || !combines && Explode.of(ended.resource()).given();
         boolean needed = asked || ended.hasSources() || !combines && ended.hasUploadedItems();
@@ -299,19 +223,19 @@ public final class TaskOutput {
         }
         var results = TableParts.whole(api, task.get(), Map.of(), file, terminal);
         if ((combines || !asked && results.columns().isEmpty()) && TaskRuns.hasCorrections(results.runs())) {
-            warn(List.of((combines
+            follower.warn(List.of((combines
                     ? "the combined answer lacks the corrections, because no model gets them"
                     : "the printed result lacks the corrections") + "; they are in the table of the items"));
         }
-        var table = results.table(warning -> warn(List.of(warning)));
-        RowsToCheck.outdated(ended.status().warnings(), results.runs()).forEach(warned::add);
-        var toRetry = RowsToCheck.taskToRetry(table, results.runs(), ended.name()) + selection(ended);
+        var table = results.table(warning -> follower.warn(List.of(warning)));
+        RowsToCheck.outdated(ended.status().warnings(), results.runs()).forEach(follower::suppress);
+        var toRetry = RowsToCheck.taskToRetry(table, results.runs(), ended.name()) + selection;
         var summary = RowsToCheck.summary(table, toRetry, file);
         if (file != null) {
-            boolean more = file.write(table, WorkbookRuns.storeState(results.runs()), selected(ended), terminal);
+            boolean more = file.write(table, WorkbookRuns.storeState(results.runs()), ended.name() + selection, terminal);
             summary = RowsToCheck.summary(table, toRetry, file, more);
             if (file.isStandardOutput()) {
-                AnswerTable.print(table, selected(ended), terminal);
+                AnswerTable.print(table, ended.name() + selection, terminal);
             }
         } else if (asked || !combines && !results.columns().isEmpty()) {
             CsvWriter.lines(table).forEach(terminal::line);
@@ -320,44 +244,16 @@ public final class TaskOutput {
         }
         TableCollection.record(api, task.get(), file, terminal);
         // The table has the whole results, so the warning that their combination is cut does not apply.
-        warned.add(ResultFlaws.RESULT_CUT);
+        follower.suppress(ResultFlaws.RESULT_CUT);
         return new PrintedTable(results.runs(), table, summary);
     }
 
-    private void printResult(NamedTask.Lookup task, TaskView ended, boolean hasTable) throws InterruptedException {
-        var result = !hasTable || ended.hasOwnStep() ? wholeResult(task, ended.status().result()).stripTrailing() : "";
+    private void printResult(TaskFollower follower, TaskView ended, boolean hasTable) throws InterruptedException {
+        var result = !hasTable || ended.hasOwnStep() ? follower.wholeResult(ended.status().result()).stripTrailing() : "";
         if (!result.isEmpty() && sample != null && file == null) {
             terminal.say("The combined answer: " + result);
         } else if (!result.isEmpty()) {
             terminal.line(result);
         }
     }
-
-    private void warn(List<String> warnings) {
-        warnings.stream()
-                // More steps may have the same warning by the end of the task.
-                .filter(warning -> warned.add(warning.replaceFirst("^(check|candidate)/[^:]*: ", "")))
-                .forEach(terminal::warn);
-    }
-
-    /** The status has only the beginning and the end of a long result, so that is read from the shared memory. */
-    private String wholeResult(NamedTask.Lookup named, TaskStatus.Result result)
-            throws InterruptedException {
-        var shown = result.text();
-        if (!result.truncated()) {
-            return shown;
-        }
-        var reason = "a part of it was not kept";
-        var kept = HeadAndTail.name(shown);
-        if (kept.isPresent()) {
-            try (var memory = Services.memory(api, named.get().swarm())) {
-                return new String(memory.get(AgentVariables.RESULTS + "/" + kept.get()), StandardCharsets.UTF_8);
-            } catch (SwarmException e) {
-                reason = "it " + ResultFlaws.lost(String.valueOf(e.getMessage()));
-            }
-        }
-        terminal.warn("this is not the whole result: " + reason);
-        return shown;
-    }
-
 }

@@ -1,4 +1,4 @@
-/** Waits for a task, prints its result, and downloads its artifacts. */
+/** Prints the result of a task, and downloads its artifacts. */
 @NullMarked
 package io.claudeflow.swarm.cli.task.result;
 

@@ -2,10 +2,11 @@ package io.claudeflow.swarm.cli.task.submit;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.input.Uploader;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.Tasks;
+import io.claudeflow.swarm.jobs.input.Uploader;
+import io.claudeflow.swarm.jobs.submit.FollowUp;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;

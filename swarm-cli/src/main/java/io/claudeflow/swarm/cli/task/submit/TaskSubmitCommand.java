@@ -4,8 +4,12 @@ import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.task.TaskDraft;
+import io.claudeflow.swarm.jobs.submit.ScriptFile;
+import io.claudeflow.swarm.jobs.submit.Submission;
+import io.claudeflow.swarm.jobs.submit.TaskRequest;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +46,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             + "was started, or among its inputs.")
     private List<String> words = List.of();
     @Mixin
-    private TaskRequest request = new TaskRequest();
+    private TaskOptions options = new TaskOptions();
     @Option(names = "--wait-timeout", paramLabel = "TIME", description = "Maximum time to wait for the task. Default: no limit.", converter = DurationConverter.class)
     private @Nullable Duration waitTimeout;
     @Spec
@@ -55,9 +59,10 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         parametersOnce();
+        var request = options.read(context);
         if (!words.isEmpty()) {
-            readScript();
-        } else if (request.from != null && !request.model.given()) {
+            readScript(request);
+        } else if (request.from != null && request.model.prompt == null) {
             request.namePrefix = TaskDraft.prefixOf(request.from);
         }
         if (request.items.sample != null) {
@@ -65,30 +70,32 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             request.name = null;
             request.namePrefix = "sample-";
         }
-        var submission = new Submission(request, context);
+        var task = request.build();
+        var submission = new Submission(task, context);
         var target = where.target(context);
         try (var api = KubeApi.open(target)) {
             var submitted = submission.submit(target, api, where.of(api));
-            if (runsInStartFolder() && !Boolean.TRUE.equals(request.sandbox)) {
+            options.warnOfUnreadInput(context.terminal());
+            if (runsInStartFolder(task) && !Boolean.TRUE.equals(request.sandbox)) {
                 where.startDirectory(context)
                         .filter(start -> !start.equals(context.directory()))
                         .ifPresent(start -> context.terminal()
                                 .say("swarm: the command runs in " + start
                                         + ", where the swarm was started; --input . gives it a copy of this folder"));
             }
-            return submitted.output()
-                    .submitted(submitted.swarm(), submitted.task(), submitted.created(), request.waits(), waitTimeout);
+            return new TaskOutput(api, context.terminal(), submitted.sample(), task.items().outputFile(context))
+                    .submitted(submitted.swarm(), submitted.task(), submitted.created(), task.waits(), waitTimeout);
         }
     }
 
-    private void readScript() {
-        require(!request.model.given(), TaskRequest.SCRIPT_OR_PROMPT
+    private void readScript(TaskRequest.Builder request) {
+        require(request.model.prompt == null, TaskRequest.SCRIPT_OR_PROMPT
                 + (request.items.each == null ? "" : "; put the pattern of --each in quotes"));
         require(isCommand() || words.size() == 1, "more than one script file was named (" + String.join(" ", words)
                 + "); for a command with arguments put -- before it");
         request.namePrefix = TaskDraft.prefixOf(words.getFirst());
         if (isCommand()) {
-            request.script = runsInStartFolder() ? TaskDraft.script(words) : TaskDraft.line(words);
+            request.script = runsInStartFolder(request.build()) ? TaskDraft.script(words) : TaskDraft.line(words);
         } else {
             request.script = ScriptFile.read(context, words.getFirst());
         }
@@ -99,8 +106,8 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     }
 
     /** A command without inputs runs in the folder in which the swarm was started. */
-    private boolean runsInStartFolder() {
-        return isCommand() && !request.hasFiles() && request.from == null;
+    private boolean runsInStartFolder(TaskRequest request) {
+        return isCommand() && !request.hasFiles() && request.from() == null;
     }
 
     /** Rejects a parameter that is given twice, because one of its values would be lost. */

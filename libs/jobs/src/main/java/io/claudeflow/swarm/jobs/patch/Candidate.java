@@ -1,0 +1,158 @@
+package io.claudeflow.swarm.jobs.patch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.claudeflow.swarm.client.task.LedgerTask;
+import io.claudeflow.swarm.mesh.hivemind.Proof;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.taskjson.conversation.Entry;
+import io.claudeflow.swarm.taskjson.conversation.JsonValues;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a candidate has done so far, for the command and the console. A text that is unknown is empty.
+ *
+ * @param check passed or failed
+ * @param tokens the input and the output of all its turns, as its provider has counted them
+ * @param failedRounds why its check has failed in each earlier round
+ * @param proof proven or not proven
+ * @param proofMessage the sentence that says why
+ * @param turn what is known of its model and of the end of its turn
+ */
+public record Candidate(String name, String agent, String phase, String check, String message, long patchBytes,
+        int turns, long tokens, String lastCommand, List<String> failedRounds, String proof, String proofMessage,
+        Turn turn) {
+    public static final String IN_REVIEW = "in review";
+    public static final String ACCEPTED = "accepted";
+    private static final String NOT_REVIEWED = "not reviewed";
+    private static final Set<String> ENDED = Set.of("Completed", "Failed", "Cancelled", "Skipped");
+    private static final int MAX_SHOWN_CHARS = 200;
+
+    /**
+     * @param answer the last thing that its model has said without calling a tool
+     * @param whyNot why it did not count, if the candidates take turns; it continues the word "because"
+     * @param review in review, accepted, objection or not reviewed
+     * @param changedNoFile whether it had to change files, and has answered without a change
+     */
+    public record Turn(String model, String answer, String whyNot, String review, String reviewer,
+            boolean changedNoFile) {}
+
+    /** None if the task has no candidates, or the ledger no longer has it. */
+    public static List<Candidate> all(LedgerTask.State state) {
+        return state.task()
+                .at("/vote/candidates")
+                .valueStream()
+                .map(json -> of(json, state))
+                .toList();
+    }
+
+    private static List<Entry> entries(LedgerTask.State state, String step) {
+        return state.conversation(state.task().path("uid").asText(), step)
+                .map(LedgerTask.Conversation::entries)
+                .orElse(List.of());
+    }
+
+    /** The path of the step that reviews a candidate's patch. */
+    public static String reviewOf(String candidate) {
+        return candidate.replace(StepKey.CANDIDATE, StepKey.REVIEW);
+    }
+
+    private static Candidate of(JsonNode json, LedgerTask.State state) {
+        var name = json.path("name").asText();
+        var entries = entries(state, name);
+        // The turns before a follow-up belong to the task that this one continues.
+        var replies = entries.reversed()
+                .stream()
+                .takeWhile(entry -> !(entry instanceof Entry.Notice notice
+                        && notice.kind() == Entry.Notice.Kind.FOLLOW_UP))
+                .filter(Entry.Reply.class::isInstance)
+                .map(Entry.Reply.class::cast)
+                .toList();
+        var answer = replies.isEmpty() || !replies.getFirst().calls().isEmpty() ? "" : replies.getFirst().text();
+        var turn = new Turn(model(json.path("model"), entries), json.path("answer").asText(answer).strip(),
+                json.path("whyNot").asText(), review(json, state.ended()),
+                json.has("reviewer") ? model(json.path("reviewer"), entries(state, reviewOf(name))) : "",
+                json.has("answer"));
+        return new Candidate(name, json.path("agent").asText(), json.path("phase").asText(),
+                json.path("check").asText(), json.path("message").asText(), json.path("patchBytes").asLong(),
+                replies.size(), replies.stream().mapToLong(Entry.Reply::tokens).sum(),
+                replies.stream()
+                        .flatMap(reply -> reply.calls().reversed().stream())
+                        .findFirst()
+                        .map(Candidate::command)
+                        .orElse(""),
+                json.path("failedRounds").valueStream().map(JsonNode::asText).toList(),
+                !json.has("proof") ? "" : json.at("/proof/proven").asBoolean() ? "proven" : "not proven",
+                json.at("/proof/message").asText(), turn);
+    }
+
+    /** The vote names only the models that the task has chosen. The conversation knows the swarm's default model too. */
+    private static String model(JsonNode named, List<Entry> entries) {
+        if (named.asText().isEmpty() && !entries.isEmpty() && entries.getFirst() instanceof Entry.Prompt prompt
+                && prompt.model() != null) {
+            return Objects.toString(prompt.model().model(), "");
+        }
+        return named.asText();
+    }
+
+    private static String review(JsonNode json, boolean ended) {
+        return switch (json.at("/proof/review").asText()) {
+            case Proof.ACCEPTED -> ACCEPTED;
+            case Proof.OBJECTED -> "objection";
+            case Proof.UNANSWERED -> NOT_REVIEWED;
+            default -> json.has("reviewer") && !ended ? IN_REVIEW : "";
+        };
+    }
+
+    private static String command(Entry.Call call) {
+        var arguments = JsonValues.parse(call.arguments()).orElse(MissingNode.getInstance());
+        return arguments.has("command")
+                ? "$ " + arguments.path("command").asText()
+                : (call.tool() + " " + arguments.path("path").asText()).strip();
+    }
+
+    /** Its name and its model, without control characters. */
+    public String label() {
+        return name + (turn.model().isEmpty() ? "" : " (" + oneLine(turn.model()) + ")");
+    }
+
+    /** The sentence that says why it did not count, without control characters. */
+    public Optional<String> whyNotLine() {
+        return Optional.of(oneLine(turn.whyNot()))
+                .filter(why -> !why.isEmpty())
+                .map(why -> label() + " did not count, because " + why + (why.matches(".*[.!?…]") ? "" : "."));
+    }
+
+    private static String oneLine(String text) {
+        return text.replaceAll("[\\s\\p{Cc}\\p{Cf}]+", " ").strip();
+    }
+
+    /** The phase alone cannot tell, because it becomes that of the check. */
+    private boolean isAtWork() {
+        return check.isEmpty() && !ENDED.contains(phase) && turn.answer().isEmpty();
+    }
+
+    /** One line without control characters. */
+    public String line() {
+        // Without a change, the check only fails as it has before.
+        boolean gaveUp = turn.changedNoFile() && check.equals("failed");
+        var state = gaveUp ? "changed no file" : check.isEmpty() ? phase : "check " + check;
+        var detail = gaveUp ? "" : oneLine(message.isEmpty() && isAtWork() ? lastCommand : message);
+        var by = turn.review().equals(NOT_REVIEWED) || turn.reviewer().isEmpty()
+                ? ""
+                : " by " + oneLine(turn.reviewer());
+        return label() + ": " + state + (proof.isEmpty() ? "" : ", " + proof)
+                + (turn.review().isEmpty() ? "" : ", " + turn.review() + by)
+                + (failedRounds.isEmpty() ? "" : ", round " + (failedRounds.size() + 1))
+                + (turns == 0 ? "" : String.format(Locale.ROOT, ", turn %d, %,d tokens", turns, tokens))
+                + (detail.isEmpty()
+                        ? ""
+                        : ": " + (detail.length() <= MAX_SHOWN_CHARS
+                                ? detail
+                                : detail.substring(0, MAX_SHOWN_CHARS) + "…"));
+    }
+}

@@ -1,0 +1,134 @@
+package io.claudeflow.swarm.jobs.patch;
+
+import io.claudeflow.swarm.client.caller.Scratch;
+import io.claudeflow.swarm.client.service.MemoryClient;
+import io.claudeflow.swarm.client.task.ArtifactDownload;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.artifact.ArtifactMerge;
+import io.claudeflow.swarm.mesh.artifact.StoredArchive;
+import io.claudeflow.swarm.mesh.hivemind.DataPiece;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what a task has changed. The content is in a temporary folder until this is closed. */
+public final class TaskChanges implements Closeable {
+    private static final String PREFIX = "swarm-changes-";
+    /** A command may wait this long for the answer to its question. An older folder is that of a command that was killed. */
+    private static final Duration MAX_AGE = Duration.ofDays(7);
+
+    private final MemoryClient memory;
+    private final Scratch downloads = Scratch.create(PREFIX);
+
+    public TaskChanges(MemoryClient memory) throws IOException {
+        this.memory = memory;
+        removeAbandoned(downloads.folder());
+    }
+
+    /** Deletes the user's old folders beside this one. */
+    static void removeAbandoned(Path own) {
+        try (var folders = Files.newDirectoryStream(own.resolveSibling(""), PREFIX + "*")) {
+            for (var folder : folders) {
+                var attributes = Files.readAttributes(folder, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+                if (attributes.owner().equals(Files.getOwner(own))
+                        && attributes.lastModifiedTime().toInstant().plus(MAX_AGE).isBefore(Instant.now())) {
+                    new Folder(folder).remove();
+                }
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            // The next command tries again.
+        }
+    }
+
+    /**
+     * The changes of its completed steps. Throws Invalid if they contradict each other.
+     *
+     * @param step only those of this subtask, item or candidate; null: all
+     */
+    public Changes read(NamedTask task, @Nullable String step) throws IOException, InterruptedException {
+        var all = step != null && step.startsWith(StepKey.CANDIDATE)
+                ? memory.archives(task.uid(), true, true)
+                : ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES);
+        var chosen = all.stream()
+                .filter(archive -> step == null || (name(archive) + "/").startsWith(step + "/"))
+                .toList();
+        var advice = "; choose with --step among " + all.stream().map(TaskChanges::name).limit(10).toList();
+        if (step != null && chosen.isEmpty()) {
+            throw new SwarmException(ErrorCode.NOT_FOUND, step + " has changed nothing, or has not completed" + advice);
+        }
+        if (chosen.size() > 1 && name(chosen.getFirst()).startsWith(StepKey.CANDIDATE)) {
+            throw new SwarmException(ErrorCode.INVALID, "no candidate was chosen" + advice);
+        }
+        var changes = new Changes();
+        for (var archive : chosen) {
+            var file = downloads.folder().resolve(UUID.randomUUID().toString());
+            Files.copy(archive.open(task.uid(), memory::part), file);
+            var conflicts = changes.add(Changes.of(ZipFiles.read(file)));
+            if (!conflicts.isEmpty()) {
+                throw new SwarmException(ErrorCode.INVALID,
+                        name(archive) + " and a step beside it have each changed " + conflicts.getFirst() + advice);
+            }
+        }
+        return changes;
+    }
+
+    /** The same for a step that may have changed nothing. */
+    public Changes readIfAny(NamedTask task, String step) throws IOException, InterruptedException {
+        return step.startsWith(StepKey.CANDIDATE)
+                || memory.archives(task.uid(), true, false).stream().anyMatch(archive -> name(archive).equals(step))
+                        ? read(task, step)
+                        : new Changes();
+    }
+
+    /** Empty: no candidate has won. The status of release 0.2.0 lacks the field, but only the winner's changes were kept then. */
+    public String winner(NamedTask task) throws InterruptedException {
+        return ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES)
+                .stream()
+                .map(TaskChanges::name)
+                .filter(name -> name.startsWith(StepKey.CANDIDATE))
+                .findFirst()
+                .orElse(task.winner());
+    }
+
+    /** All that the task has added to its folder, because artifacts are not among the changes. */
+    public Changes readWithArtifacts(NamedTask task) throws IOException, InterruptedException {
+        var changes = read(task, null);
+        changes.after().putAll(readArtifacts(task).after());
+        return changes;
+    }
+
+    /** The task's artifacts, as new files. */
+    public Changes readArtifacts(NamedTask task) throws IOException, InterruptedException {
+        var changes = new Changes();
+        var folder = Files.createDirectory(downloads.folder().resolve("artifacts")).toRealPath();
+        var archives = ArtifactDownload.archives(memory, task, DataPiece.Kind.ARTIFACTS);
+        for (var file : ArtifactMerge.unpack(task.uid(), archives, memory::part, folder).files()) {
+            changes.after().put(file.toString(), FileVersion.of(folder.resolve(file)));
+        }
+        return changes;
+    }
+
+    private static String name(StoredArchive archive) {
+        return archive.producer().replace('.', '/').replaceFirst("^" + StepKey.SUB, "");
+    }
+
+    @Override
+    public void close() throws IOException {
+        downloads.close();
+    }
+}
