@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Lists who can submit a task, which features each submitter may not use, and which defaults apply. In all other respects a task means the same for
- * every submitter. docs/reference/tasks.md shows this table to users.
+ * every submitter. docs/reference/tasks.md lists these differences for users.
  */
 public enum TaskSource {
     /** A SwarmTask. */
