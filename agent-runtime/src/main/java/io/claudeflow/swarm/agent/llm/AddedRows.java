@@ -178,7 +178,7 @@ final class AddedRows {
     private void addInside(String pointer, JsonNode group, Suspect place) {
         if (answer.at(pointer) instanceof ObjectNode own) {
             group.forEachEntry((name, value) -> {
-                var inner = pointer + "/" + name.replace("~", "~0").replace("/", "~1");
+                var inner = pointer + JsonPointer.empty().appendProperty(name);
                 if (Elements.isEmpty(own.path(name)) && !Elements.isEmpty(value) && !pending.containsKey(inner)) {
                     own.set(name, value);
                 } else if (value.path(0).isObject() && own.path(name).isArray()) {

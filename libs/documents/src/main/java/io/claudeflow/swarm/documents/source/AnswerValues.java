@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.source;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,7 +51,7 @@ final class AnswerValues {
         }
         if (value.isObject()) {
             value.forEachEntry((name, child) -> visit(child, schemas.stream().map(schema -> ofProperty(schema, name)),
-                    pointer + "/" + name.replace("~", "~0").replace("/", "~1"), element));
+                    pointer + JsonPointer.empty().appendProperty(name), element));
         } else if (value.isArray()) {
             IntStream.range(0, value.size())
                     .forEach(index -> visit(value.path(index), schemas.stream().map(schema -> ofElement(schema, index)),

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.source;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import io.claudeflow.swarm.documents.Gaps;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +40,8 @@ public final class CheckWarning {
 
     /** Writes /lines/0/price as lines[0].price. */
     public static String name(String pointer) {
-        return pointer.isEmpty()
-                ? "the answer"
-                : pointer.replaceAll("/(\\d+)(?=/|$)", "[$1]")
-                        .replaceFirst("^/", "")
-                        .replace('/', '.')
-                        .replace("~1", "/")
-                        .replace("~0", "~");
+        var dotted = pointer.replaceAll("/(\\d+)(?=/|$)", "[$1]").replaceFirst("^/", "").replace('/', '.');
+        // The dotted name has no slash, so Jackson reads it as one step and resolves its escapes.
+        return pointer.isEmpty() ? "the answer" : JsonPointer.compile("/" + dotted).getMatchingProperty();
     }
 }

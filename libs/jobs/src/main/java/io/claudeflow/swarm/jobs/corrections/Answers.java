@@ -2,6 +2,7 @@ package io.claudeflow.swarm.jobs.corrections;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -90,7 +91,7 @@ public final class Answers {
     }
 
     static String child(String pointer, String field) {
-        return pointer + "/" + field.replace("~", "~0").replace("/", "~1");
+        return pointer + JsonPointer.empty().appendProperty(field);
     }
 
     /** Returns the index at which the step of a pointer ends that begins at the index {@code from}. */

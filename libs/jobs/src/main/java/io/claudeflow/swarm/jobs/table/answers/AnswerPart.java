@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.jobs.table.answers;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import io.claudeflow.swarm.tables.table.JsonCells;
 import io.claudeflow.swarm.tables.table.JsonCells.Cell;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ public record AnswerPart(Key key, String pointer, AnswerSchema schema, Cell cell
     }
 
     public static String step(String field) {
-        return "/" + field.replace("~", "~0").replace("/", "~1");
+        return JsonPointer.empty().appendProperty(field).toString();
     }
 
     public boolean isArray() {
