@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A table from a user's file. Content that cannot be read, or that is ambiguous, throws Invalid with the line number and advice on how to correct it. */
+/** A series or a trace from a user's file. Content that cannot be read, or that is ambiguous, throws Invalid with the line number and advice on how to correct it. */
 public final class CsvTable {
     /** The type of a column is decided by this many of its values. */
     private static final int TYPE_SAMPLE_SIZE = 100;
@@ -24,7 +24,7 @@ public final class CsvTable {
     private final Consumer<String> notices;
     private final char separator;
     private final List<String> header;
-    private List<CsvRows.Row> rows;
+    private List<TableRow> rows;
     private final int width;
 
     /**
@@ -36,13 +36,14 @@ public final class CsvTable {
         this.options = options;
         this.notices = notices;
         try {
-            var all = CsvRows.of(CsvRows.decode(saved, this::notice));
-            var table = TableBounds.of(all.rows());
-            separator = all.separator();
+            var text = NormalizedText.of(saved, this::notice);
+            var csv = CsvReader.of(CsvReader.Content.NUMBERS, text);
+            var table = TableBounds.of(csv.rows(text, Integer.MAX_VALUE));
+            separator = csv.separator();
             rows = separator == ',' && splitsDecimals(table)
                     ? table.data().stream().map(CsvTable::joinCells).toList()
                     : table.data();
-            int widest = rows.stream().mapToInt(CsvRows.Row::width).max().orElse(0);
+            int widest = rows.stream().mapToInt(TableRow::width).max().orElse(0);
             // A single cell above several columns is a title.
             header = table.header().size() == 1 && widest > 1 ? List.of() : table.header();
             width = header.isEmpty() ? widest : header.size();
@@ -65,8 +66,8 @@ public final class CsvTable {
                                 || table.data().stream().anyMatch(row -> row.cells().size() == 1)));
     }
 
-    private static CsvRows.Row joinCells(CsvRows.Row row) {
-        return new CsvRows.Row(row.line(), List.of(String.join(",", row.cells())));
+    private static TableRow joinCells(TableRow row) {
+        return new TableRow(row.line(), List.of(String.join(",", row.cells())));
     }
 
     /** Keeps only the rows with that value in that column. Throws Invalid. */

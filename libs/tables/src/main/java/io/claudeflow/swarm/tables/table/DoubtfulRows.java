@@ -27,35 +27,35 @@ final class DoubtfulRows {
                 .toList();
     }
 
-    private static List<String> named(Stream<CsvRows.Row> rows, String kind) {
+    private static List<String> named(Stream<TableRow> rows, String kind) {
         return rows.limit(MAX_NAMED)
                 .map(row -> "line " + row.line() + " begins with '" + row.firstText()
                         + "', and is an item too; remove it if it is " + kind)
                 .toList();
     }
 
-    private static boolean isMarkup(CsvRows.Row row) {
+    private static boolean isMarkup(TableRow row) {
         var text = String.join(" ", row.cells()).strip();
         return RULE.matcher(text).matches() || MarkdownFence.LINE.matcher(text).matches();
     }
 
     /** Whether the first row has no number or date, and has a text above a column of those. */
-    private static boolean hasUnits(CsvRows.Row first, List<CsvRows.Row> rows) {
+    private static boolean hasUnits(TableRow first, List<TableRow> rows) {
         return IntStream.range(0, first.width()).noneMatch(column -> isValue(first, column))
                 && IntStream.range(0, first.width())
                         .anyMatch(column -> isFilled(first, column) && hasMostlyValues(rows, column));
     }
 
-    private static boolean hasMostlyValues(List<CsvRows.Row> rows, int column) {
+    private static boolean hasMostlyValues(List<TableRow> rows, int column) {
         var filled = rows.stream().skip(1).limit(TextColumns.SAMPLE_ROWS).filter(row -> isFilled(row, column)).toList();
         return 2 * filled.stream().filter(row -> isValue(row, column)).count() > filled.size();
     }
 
-    private static boolean isFilled(CsvRows.Row row, int column) {
+    private static boolean isFilled(TableRow row, int column) {
         return !Numbers.missing(row.cell(column).strip());
     }
 
-    private static boolean isValue(CsvRows.Row row, int column) {
+    private static boolean isValue(TableRow row, int column) {
         var cell = row.cell(column).strip();
         return row.values().containsKey(column)
                 || cell.length() <= MAX_VALUE_CHARS && (Numbers.isNumber(cell) || Dates.isDate(cell));

@@ -4,7 +4,6 @@ import io.claudeflow.swarm.documents.text.Encodings;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +25,8 @@ public final class InputBatches {
 
     private final Consumer<String> notices;
     private final Consumer<InputTable> receiver;
-    private final List<CsvRows.Row> rows = new ArrayList<>();
-    private CsvRows.@Nullable Row header;
+    private final List<TableRow> rows = new ArrayList<>();
+    private @Nullable TableRow header;
     private int laterNotices;
 
     private InputBatches(Consumer<String> notices, Consumer<InputTable> receiver) {
@@ -106,32 +105,24 @@ public final class InputBatches {
         receiver.accept(table);
     }
 
-    private void readCells(String head, Reader text) throws IOException {
-        var stated = CsvRows.STATED.matcher(head);
-        char separator = stated.lookingAt() ? stated.group(1).charAt(0) : TextColumns.separator(head);
-        var _ = text.skip(stated.lookingAt() ? stated.end() : 0);
-        CsvRows.parse(TextColumns.CSV, text, separator, row -> {
-            if (!row.cells().stream().allMatch(String::isBlank)) {
-                // The header and the row of units are recognized by the rows below them.
-                if (rows.size() == 2 * TextColumns.SAMPLE_ROWS) {
-                    passOn(separator);
-                }
-                rows.add(row);
+    private void readCells(String head, Reader text) {
+        var csv = CsvReader.of(CsvReader.Content.TEXT, head);
+        csv.read(text, row -> {
+            // The header and the row of units are recognized by the rows below them.
+            if (rows.size() == 2 * TextColumns.SAMPLE_ROWS) {
+                passOn(csv.separator());
             }
-            return true;
+            return rows.add(row);
         });
-        InputTable.require(!rows.isEmpty(), "it is empty");
-        passOn(separator);
+        passOn(csv.separator());
     }
 
     private void passOn(char separator) {
         if (header == null) {
-            int at = TextColumns.header(rows.subList(0, Math.min(rows.size(), TextColumns.SAMPLE_ROWS)));
-            header = rows.get(at);
-            InputTable.require(at + 1 < rows.size(), "it has no row below its header");
-            receiver.accept(InputTable.of(
-                    new TextColumns(rows.subList(0, at), header, rows.subList(at + 1, rows.size()), separator),
-                    header.width(), notices));
+            var first = TextColumns.of(rows, separator);
+            header = first.header();
+            InputTable.require(!first.data().isEmpty(), "it has no row below its header");
+            receiver.accept(InputTable.of(first, header.width(), notices));
         } else {
             var batch = new TextColumns(List.of(), header, rows, separator);
             DoubtfulRows.notices(batch, false)
@@ -141,52 +132,5 @@ public final class InputBatches {
             receiver.accept(InputTable.of(batch, header.width()));
         }
         rows.clear();
-    }
-
-    /** Does what {@link CsvRows#normalized} does, while the text is read. It fills each buffer unless the text ends. */
-    private static final class NormalizedText extends Reader {
-        private final Reader text;
-        private final char[] chunk = new char[8 << 10];
-        private int next;
-        private int end;
-        private boolean afterReturn;
-
-        NormalizedText(Reader text) {
-            this.text = text;
-        }
-
-        @Override
-        public int read(char[] buffer, int offset, int length) throws IOException {
-            int count = 0;
-            while (count < length && hasNext()) {
-                char one = chunk[next++];
-                InputTable.require(one != 0, CsvRows.NOT_TEXT);
-                if (one != '\uFEFF' && one != '\u001A') {
-                    if (!afterReturn || one != '\r' && one != '\n') {
-                        buffer[offset + count++] = one == '\r' ? '\n' : one;
-                    }
-                    afterReturn = one == '\r';
-                }
-            }
-            return count == 0 && length > 0 ? -1 : count;
-        }
-
-        private boolean hasNext() throws IOException {
-            if (next == end) {
-                next = 0;
-                try {
-                    end = Math.max(0, text.read(chunk));
-                } catch (CharacterCodingException e) {
-                    throw new IllegalArgumentException("a part of it does not have the encoding of its beginning;"
-                            + " save it as CSV UTF-8, or convert it with: iconv -f ENCODING -t UTF-8", e);
-                }
-            }
-            return next < end;
-        }
-
-        @Override
-        public void close() throws IOException {
-            text.close();
-        }
     }
 }

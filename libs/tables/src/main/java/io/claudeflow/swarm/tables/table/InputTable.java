@@ -46,7 +46,7 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
     public static InputTable read(byte[] saved, @Nullable String sheet, int maxRows, Consumer<String> notices) {
         var table = isWorkbook(saved, sheet)
                 ? ofSheet(SheetRows.read(saved, sheet, maxRows, notices), notices)
-                : ofText(MarkdownFence.content(CsvRows.decode(saved, notices), notices), maxRows, notices);
+                : ofText(MarkdownFence.content(NormalizedText.of(saved, notices), notices), maxRows, notices);
         require(!table.rows.isEmpty(), "it has no row below its header");
         require(table.rows.size() <= maxRows,
                 "it has more than " + maxRows
@@ -72,7 +72,8 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
 
     private static InputTable ofText(String text, int maxRows, Consumer<String> notices) {
         if (!isJson(text)) {
-            var table = TextColumns.of(text, maxRows);
+            var csv = CsvReader.of(CsvReader.Content.TEXT, text);
+            var table = TextColumns.of(csv.rows(text, maxRows + TextColumns.SAMPLE_ROWS + 1), csv.separator());
             return of(table, table.header().width(), notices);
         }
         var table = new InputTable(new LinkedHashMap<>(), new ArrayList<>(), false, List.of());
@@ -89,7 +90,7 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
 
     /** A cell of a sheet is in its column for certain, so a column needs no heading. */
     private static InputTable ofSheet(TextColumns table, Consumer<String> notices) {
-        return of(table, table.data().stream().mapToInt(CsvRows.Row::width).reduce(table.header().width(), Math::max),
+        return of(table, table.data().stream().mapToInt(TableRow::width).reduce(table.header().width(), Math::max),
                 notices);
     }
 
@@ -119,7 +120,7 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
                 table.separator() == ';', typedRows);
     }
 
-    private static String json(List<String> fields, CsvRows.Row row) {
+    private static String json(List<String> fields, TableRow row) {
         if (row.width() > fields.size()) {
             throw new IllegalArgumentException(
                     "line " + row.line() + " has " + row.width() + " cells, but the header has " + fields.size()

@@ -106,8 +106,8 @@ final class SheetRows {
                     + (sheet.hiddenColumns().size() > MAX_NAMED ? ", …" : "")
                     + "), and they are part of the items too");
         }
-        var rows = sheet.rows().stream().map(row -> new CsvRows.Row(row.number(), row.cells(), row.values())).toList();
-        int width = rows.stream().mapToInt(CsvRows.Row::width).max().orElse(0);
+        var rows = sheet.rows().stream().map(row -> new TableRow(row.number(), row.cells(), row.values())).toList();
+        int width = rows.stream().mapToInt(TableRow::width).max().orElse(0);
         var used = IntStream.range(0, width)
                 .filter(column -> rows.stream().anyMatch(row -> !row.cell(column).isBlank()))
                 .boxed()
@@ -132,21 +132,21 @@ final class SheetRows {
                     .orElse(column);
             return Stream.of(above.cell(first), below.cell(column)).distinct().collect(Collectors.joining(" "));
         }).toList();
-        return new TextColumns(regular.subList(0, header), new CsvRows.Row(above.line(), headings),
+        return new TextColumns(regular.subList(0, header), new TableRow(above.line(), headings),
                 regular.subList(header + 2, rows.size()), ',');
     }
 
     /** Whether the row has a cell below each column of the merged headings. */
-    private static boolean namesTheColumnsOf(List<Sheet.WideCell> groups, CsvRows.Row row) {
+    private static boolean namesTheColumnsOf(List<Sheet.WideCell> groups, TableRow row) {
         return groups.stream()
                 .flatMapToInt(wide -> IntStream.rangeClosed(wide.firstColumn(), wide.lastColumn()))
                 .noneMatch(column -> row.cell(column).isBlank());
     }
 
     /** A title fills at most half of the usual columns. A block such as "Customer: ACME" may fill more, but an empty row and a full row of names follow it. */
-    private static int header(List<CsvRows.Row> rows) {
+    private static int header(List<TableRow> rows) {
         int usual = rows.stream()
-                .collect(Collectors.groupingBy(CsvRows.Row::width, Collectors.counting()))
+                .collect(Collectors.groupingBy(TableRow::width, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .max(Map.Entry.<Integer, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))

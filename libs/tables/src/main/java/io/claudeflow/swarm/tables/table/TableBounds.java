@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
  * @param header the names of the columns; empty if there are none
  * @param footer the rows below the table that were left out
  */
-record TableBounds(List<String> header, List<CsvRows.Row> data, List<CsvRows.Row> footer) {
+record TableBounds(List<String> header, List<TableRow> data, List<TableRow> footer) {
     static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt|average|mean):?");
 
     /** Throws IllegalArgumentException if no row has a number. */
-    static TableBounds of(List<CsvRows.Row> rows) {
+    static TableBounds of(List<TableRow> rows) {
         int first = IntStream.range(0, rows.size())
                 .filter(at -> begins(rows, at))
                 .findFirst()
@@ -35,18 +35,18 @@ record TableBounds(List<String> header, List<CsvRows.Row> data, List<CsvRows.Row
     }
 
     /** A title can have a number or a date too, but it also has a text, and no values follow it. */
-    private static boolean begins(List<CsvRows.Row> rows, int at) {
+    private static boolean begins(List<TableRow> rows, int at) {
         var row = rows.get(at);
         return hasValue(row) && (row.cells().stream().noneMatch(TableBounds::isText) || at + 1 == rows.size()
                 || hasValue(rows.get(at + 1)) && isText(row.cell(0)) == isText(rows.get(at + 1).cell(0)));
     }
 
-    private static boolean isFooter(CsvRows.Row row, CsvRows.Row first) {
+    private static boolean isFooter(TableRow row, TableRow first) {
         return TOTAL.matcher(row.cell(0)).matches()
                 || !hasValue(row) && isText(row.cell(0)) && row.width() <= Math.max(1, first.width() - 1);
     }
 
-    private static boolean hasValue(CsvRows.Row row) {
+    private static boolean hasValue(TableRow row) {
         return row.cells().stream().anyMatch(cell -> Numbers.isNumber(cell) || Dates.isDate(cell));
     }
 

@@ -15,7 +15,7 @@ import java.util.Map;
 public final class TypedCells {
     private TypedCells() {}
 
-    static String json(List<String> fields, CsvRows.Row row) {
+    static String json(List<String> fields, TableRow row) {
         var object = JsonNodeFactory.instance.objectNode();
         for (int column = 0; column < fields.size(); column++) {
             var value = row.values().get(column);
