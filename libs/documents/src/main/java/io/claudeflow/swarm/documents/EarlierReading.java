@@ -107,7 +107,9 @@ public final class EarlierReading {
         try {
             if (DocumentReader.isPlain(DocumentKind.of(name, file), file, options)) {
                 var text = PlainText.read(name, file, _ -> {});
-                return warning(text.equals(unicodeOrWindows(file.bytes())) ? List.of() : List.of(GARBLED));
+                // That release read a text as UTF-16 if one of its first two bytes was 0.
+                boolean wasUtf16 = DocumentKind.head(file).matches("(?s).?\\x00.*");
+                return warning(wasUtf16 || text.equals(unicodeOrWindows(file.bytes())) ? List.of() : List.of(GARBLED));
             }
             try (var result = Converted.of(new Conversion.Request(Conversion.Job.MISREAD_SECTIONS, name, List.of()),
                     file, wanted)) {

@@ -82,6 +82,7 @@ class EarlierReadingTest {
         assertTrue(warning("a.html", file("<p>" + RUSSIAN, "windows-1251"), GUESSED).contains("wrong encoding"));
         assertEquals("", warning("a.txt", file(GERMAN, "windows-1252"), GUESSED));
         assertEquals("", warning("a.txt", file("\uFEFF" + RUSSIAN, "UTF-16LE")));
+        assertEquals("", warning("a.txt", file(GERMAN, "UTF-16LE")));
         assertEquals("", warning("a.html", file("<p>" + RUSSIAN, "UTF-8")));
     }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.http.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.text.TextDecoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -22,7 +21,7 @@ final class JsonInput {
             return Optional.empty();
         }
         try {
-            return Optional.of(Json.read(TextDecoder.read(saved).getBytes(StandardCharsets.UTF_8)));
+            return Optional.of(Json.read(saved));
         } catch (IOException | IllegalArgumentException e) {
             throw new SwarmException(ErrorCode.INVALID,
                     name + " is not JSON such as [1, 2.5, 3]: "

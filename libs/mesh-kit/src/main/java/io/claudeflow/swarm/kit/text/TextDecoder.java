@@ -3,9 +3,9 @@ package io.claudeflow.swarm.kit.text;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
 /** Reads text as editors save it, also on Windows. */
 public final class TextDecoder {
@@ -14,42 +14,29 @@ public final class TextDecoder {
     private TextDecoder() {}
 
     /**
-     * Decodes UTF-8, or UTF-16 if the text begins with a byte-order mark or one of its first two bytes is 0.
+     * Decodes UTF-8, or UTF-16 if the text begins with its byte-order mark. It guesses nothing, because a wrong guess would change what a script or a
+     * manifest does. The class {@code Encodings} of the module {@code documents} detects the encoding of documents and tables.
      *
-     * @throws SwarmException Invalid, with the line and what to do, if it is neither
+     * @throws SwarmException Invalid, with the line and what to do, if the text has another encoding
      */
     public static String read(byte[] saved) {
-        var charset = charset(saved);
-        try {
-            return charset.newDecoder().decode(ByteBuffer.wrap(saved)).toString();
-        } catch (CharacterCodingException e) {
-            throw new SwarmException(ErrorCode.INVALID, "line " + line(saved, charset)
+        var charset = Stream.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
+                .filter(wide -> new String(saved, 0, Math.min(2, saved.length), wide).equals(MARK))
+                .findFirst()
+                .orElse(StandardCharsets.UTF_8);
+        var decoded = CharBuffer.allocate(saved.length);
+        boolean failed = charset.newDecoder().decode(ByteBuffer.wrap(saved), decoded, true).isError();
+        var text = decoded.flip().toString();
+        if (text.indexOf(0) >= 0) {
+            throw new SwarmException(ErrorCode.INVALID, "it has zero bytes, so it is binary, or some of it is UTF-16"
+                    + " without a byte-order mark. Save it as UTF-8");
+        }
+        if (failed) {
+            throw new SwarmException(ErrorCode.INVALID, "line " + (1 + text.chars().filter(one -> one == '\n').count())
                     + " is not UTF-8: it was saved in another encoding, such as Latin-1 or Windows-1252. Save it as UTF-8, or convert"
-                    + " it: iconv -f WINDOWS-1252 -t UTF-8", e);
+                    + " it: iconv -f WINDOWS-1252 -t UTF-8");
         }
-    }
-
-    private static Charset charset(byte[] saved) {
-        if (saved.length < 2 || saved.length % 2 != 0) {
-            return StandardCharsets.UTF_8;
-        }
-        int first = saved[0] & 0xFF;
-        int second = saved[1] & 0xFF;
-        if (first == 0xFF && second == 0xFE || first != 0 && second == 0) {
-            return StandardCharsets.UTF_16LE;
-        }
-        return first == 0xFE && second == 0xFF || first == 0 && second != 0
-                ? StandardCharsets.UTF_16BE
-                : StandardCharsets.UTF_8;
-    }
-
-    /** The first line that cannot be decoded. */
-    private static long line(byte[] saved, Charset charset) {
-        var readable = new String(saved, charset);
-        return 1 + readable.substring(0, Math.max(0, readable.indexOf('\uFFFD')))
-                .chars()
-                .filter(one -> one == '\n')
-                .count();
+        return text;
     }
 
     /**

@@ -18,15 +18,23 @@ class TextDecoderTest {
     }
 
     @Test
-    void theEncodingIsFoundOrTheLineNamedThatIsInAnother() {
+    void unicodeIsReadAndTheFirstLineInAnotherEncodingIsNamed() {
         for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            assertEquals("echo Köln", TextDecoder.read("echo Köln".getBytes(charset)));
             assertEquals("\uFEFFecho Köln", TextDecoder.read("\uFEFFecho Köln".getBytes(charset)));
         }
+        assertEquals("echo Köln", TextDecoder.read("echo Köln".getBytes(StandardCharsets.UTF_8)));
         assertEquals("", TextDecoder.read(new byte[0]));
         var refused = assertThrows(SwarmException.class,
                 () -> TextDecoder.read("a\necho Köln".getBytes(StandardCharsets.ISO_8859_1)));
         assertTrue(refused.getMessage().startsWith("line 2 is not UTF-8"), refused::getMessage);
+    }
+
+    @Test
+    void utf16WithoutItsMarkIsRefused() {
+        for (var charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            var refused = assertThrows(SwarmException.class, () -> TextDecoder.read("echo".getBytes(charset)));
+            assertTrue(refused.getMessage().contains("UTF-16 without a byte-order mark"), refused::getMessage);
+        }
     }
 
     @Test

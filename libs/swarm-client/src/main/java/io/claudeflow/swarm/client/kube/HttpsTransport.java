@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to any API server as its kubeconfig says. It speaks HTTP/1.1 on sockets, because the JDK's HTTP client supports neither SOCKS,
- * nor a proxy with TLS, nor {@code tls-server-name}.
+ * nor a proxy with TLS, nor {@code tls-server-name}. With the client of Vert.x, {@code swarm task list} takes 29% more processor time, and 63% more
+ * without the cache of classes.
  */
 final class HttpsTransport implements Transport {
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;

@@ -243,7 +243,7 @@ public final class FolderScan {
             if (Files.exists(root.resolve(name))
                     && Files.isRegularFile(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 var patterns = new IgnoreNode();
-                patterns.parse(new ByteArrayInputStream(unicode(root.resolve(name))));
+                patterns.parse(new ByteArrayInputStream(unicode(root.resolve(name), kind)));
                 rules.addFirst(new Rules(prefix, kind, patterns));
             }
         }
@@ -252,12 +252,16 @@ public final class FolderScan {
     }
 
     /** Editors on Windows write a byte order mark, or UTF-16. Other encodings matter only in comments. */
-    private static byte[] unicode(Path file) throws IOException {
+    private static byte[] unicode(Path file, Ignored kind) throws IOException {
         try (var in = Files.newInputStream(file)) {
             var bytes = in.readNBytes(1 << 20);
             try {
                 return TextDecoder.plain(TextDecoder.read(bytes)).getBytes(StandardCharsets.UTF_8);
             } catch (SwarmException notUnicode) {
+                // A rule with zero bytes matches nothing, and the files that the user wants to hold back would be sent.
+                if (kind == Ignored.BY_SWARM && new String(bytes, StandardCharsets.ISO_8859_1).indexOf(0) >= 0) {
+                    throw new IOException(file + ": " + notUnicode.getMessage(), notUnicode);
+                }
                 return bytes;
             }
         }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.workspace.input;
 
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.workspace.files.FolderScan;
 import java.io.IOException;
@@ -21,9 +22,12 @@ public final class SwarmIgnore {
     public SwarmIgnore(Collection<Path> files) throws IOException {
         for (var file : files) {
             if (file.endsWith(NAME) && Files.isRegularFile(file)) {
-                byFolder.put(file.resolveSibling(""),
-                        FolderScan.matcher(
-                                TextDecoder.plain(TextDecoder.read(Files.readAllBytes(file))).lines().toList()));
+                try {
+                    var rules = TextDecoder.plain(TextDecoder.read(Files.readAllBytes(file))).lines().toList();
+                    byFolder.put(file.resolveSibling(""), FolderScan.matcher(rules));
+                } catch (SwarmException e) {
+                    throw new SwarmException(e.code(), file + ": " + e.getMessage(), e);
+                }
             }
         }
     }

@@ -112,6 +112,16 @@ class ChangesTest {
         assertEquals(Set.of("a.log", "out/new", "x/__pycache__/"), copy.state().ignored());
     }
 
+    @Test
+    void aSwarmIgnoreIsRefusedIfPowerShellHasAppendedUtf16() throws IOException {
+        var appended = "*.log\nk\0e\0y\0\r\0\n\0";
+        Files.writeString(temporary.resolve(".gitignore"), appended);
+        var _ = FolderScan.of(temporary, "", (_, _) -> true);
+        Files.writeString(temporary.resolve(".swarmignore"), appended);
+        var refused = assertThrows(IOException.class, () -> FolderScan.of(temporary, "", (_, _) -> true));
+        assertTrue(refused.toString().contains(".swarmignore: it has zero bytes"), refused::toString);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"../outside", "a/../../outside", ".git/config", "sub/.GIT/hooks/x", "link/outside"})
     void anArchiveWritesNeitherOutOfItsFolderNorIntoGit(String path) {
