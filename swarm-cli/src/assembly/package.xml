@@ -52,6 +52,7 @@
         <include>qa/kube/README.md</include>
         <include>qa/e2e/src/test/python/interrupted_jobs.py</include>
         <include>hivemind-service/src/main/java/**/DESIGN.md</include>
+        <include>libs/voting/src/main/java/**/DESIGN.md</include>
         <include>libs/mesh-api/src/main/protobuf/swarm/task/**</include>
         <include>neural-service/src/main/resources/**/download/pattern-v1.onnx</include>
         <include>neural-service/src/main/resources/**/download/task-predictor-v2.onnx</include>

@@ -14,7 +14,6 @@ import io.claudeflow.swarm.local.kubelet.KubeletConfig.JavaCommand;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.cluster.MemorySecrets;
 import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,41 +52,19 @@ final class ClusterConfigs {
                         }
                         beforePods.accept(api);
                     }
-                    prepareMemories(access, request.data().path());
+                    upgrade(access, request);
                 });
     }
 
-    /**
-     * The operator creates them anew with the folder for the files of tasks. In a rollout, the first job would meet an old pod, which
-     * refuses uploads to a full memory.
-     */
-    private static void dropGatewaysWithoutFolder(KubernetesClient client) {
-        for (var gateway : client.apps()
-                .deployments()
-                .inAnyNamespace()
-                .withLabel(Labels.COMPONENT, Labels.MEMORY_GATEWAY)
-                .withLabel(Labels.MANAGED_BY, Labels.CLUSTER_OPERATOR)
-                .list()
-                .getItems()) {
-            var spec = gateway.getSpec();
-            if (spec.getTemplate()
-                    .getSpec()
-                    .getVolumes()
-                    .stream()
-                    .allMatch(volume -> volume.getPersistentVolumeClaim() == null)) {
-                var namespace = gateway.getMetadata().getNamespace();
-                client.resource(gateway).delete();
-                client.apps().replicaSets().inNamespace(namespace).withLabelSelector(spec.getSelector()).delete();
-                client.pods().inNamespace(namespace).withLabelSelector(spec.getSelector()).withGracePeriod(0).delete();
-            }
-        }
-    }
-
-    /** Lets the memory's pods of an older release start. */
-    private static void prepareMemories(Config access, Path data) {
+    /** Prepares what an older release has stored, so that its pods can start with the programs of this release. */
+    private static void upgrade(Config access, UpRequest request) {
+        var data = request.data().path();
         try (var client = KubernetesClients.with(access).build()) {
             MemorySecrets.renew(client);
-            dropGatewaysWithoutFolder(client);
+            // A swarm that only serves reading commands has no operator, which would create the workloads anew.
+            if (request.lifetime() != Lifetime.FOR_READING) {
+                new ReleaseChange(request.data(), request.apiServer()).dropStaleWorkloads(client);
+            }
             client.persistentVolumeClaims()
                     .inAnyNamespace()
                     .withLabel(Labels.COMPONENT, Labels.MEMORY)
