@@ -1418,8 +1418,8 @@ spec:
               codes:
                 description: 'Stable codes for what the message and the warnings say:
                   AgentsBusy, WaitingForService, KeyRefused, CheckLacksDependency,
-                  CheckLacksNetwork or PullRequestConflicts. A later release may add
-                  others.'
+                  CheckLacksNetwork, BudgetSpent or PullRequestConflicts. A later
+                  release may add others.'
                 items:
                   type: string
                 type: array
@@ -1521,6 +1521,28 @@ spec:
               finishedAt:
                 description: When it ended (RFC 3339).
                 type: string
+              items:
+                description: 'Of a task with items that has ended: how many items
+                  it has, how many have failed, and how many are to check.'
+                properties:
+                  failed:
+                    description: Items that have run and failed.
+                    type: integer
+                  firstFailure:
+                    description: 'If the task has failed because a subtask has: the
+                      message without the count of failed items.'
+                    type: string
+                  toCheck:
+                    description: 'With spec.each.sources: items whose answers are
+                      to check.'
+                    type: integer
+                  toCheckWarning:
+                    description: The warning that counts the items to check.
+                    type: string
+                  total:
+                    description: The items of all subtasks.
+                    type: integer
+                type: object
               jobName:
                 description: Name of the Job of the last attempt.
                 type: string

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.executor;
 
+import io.claudeflow.swarm.mesh.agent.LogGap;
 import io.claudeflow.swarm.mesh.agent.StepLabel;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class StepLog {
 
     private synchronized void noteLeftOut(List<String> shown) {
         if (leftOut > 0) {
-            shown.add(ReleasedTexts.LOG_GAP_MARKER.formatted(leftOut, RATE));
+            shown.add(LogGap.line(leftOut, RATE));
             leftOut = 0;
         }
     }

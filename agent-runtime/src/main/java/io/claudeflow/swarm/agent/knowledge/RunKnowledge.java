@@ -3,7 +3,7 @@ package io.claudeflow.swarm.agent.knowledge;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
+import io.claudeflow.swarm.mesh.agent.ExitMessage;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What one run of a script learns and recalls. Its lessons are held back until it has succeeded. */
@@ -24,8 +23,6 @@ public final class RunKnowledge {
     private static final int HASH_DIGITS = 16;
     /** A query is part of a URL, and the embedding model reads no more. */
     private static final int QUERY_BYTES = 1_200;
-    /** Every failure begins with it, so it would make all of them similar. */
-    private static final Pattern EXIT_CODE = Pattern.compile("^" + ReleasedTexts.EXIT_CODE_MARKER + "\\d+: ");
 
     private final FindingStore store;
     private final String task;
@@ -41,7 +38,8 @@ public final class RunKnowledge {
         this.task = task;
         this.attempt = attempt;
         this.script = script;
-        failure = lastFailure == null || lastFailure.isBlank() ? null : EXIT_CODE.matcher(lastFailure).replaceFirst("");
+        // Every failure begins with its exit code, which would make all failures similar.
+        failure = lastFailure == null || lastFailure.isBlank() ? null : ExitMessage.withoutCode(lastFailure);
     }
 
     /** Completes with the finding's id. */

@@ -10,7 +10,6 @@ import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.TokenEstimate;
 import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.kit.text.Sha256;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
@@ -350,7 +349,7 @@ final class Turns {
         if (anOutputLacks(Loss.MEDIA)) {
             warnings.add("a tool has returned an image or other content that is not text, which the model did not get");
         }
-        if (conversation.delegatedAnswers().anyMatch(answer -> answer.contains(ReleasedTexts.DROPPED_EDITS_MARKER))) {
+        if (conversation.delegatedAnswers().anyMatch(DroppedEdits::areNotedIn)) {
             warnings.add(
                     "an agent to which the model has delegated has changed files, and those edits are not in the patch unless the model has repeated them; see swarm task chat");
         }

@@ -5,12 +5,12 @@ import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.documents.DocumentKind;
 import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.documents.EarlierReading;
+import io.claudeflow.swarm.documents.KeptWarnings;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.Input;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -311,7 +311,7 @@ public final class ItemRun {
             var kept = memory.get("/v1/memory/" + ItemSettings.REUSE_NAMESPACE + "/" + settings.reuse() + "/" + key,
                     ItemSettings.Kept.class);
             return isReadInParts(values)
-                    && kept.warnings().stream().anyMatch(ReleasedTexts::saysPromptWasCut)
+                    && kept.warnings().stream().anyMatch(KeptWarnings::saysPromptWasCut)
                             ? Optional.empty()
                             : Optional.of(kept);
         } catch (FileNotFoundException e) {

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.task.LedgerBytes;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
+import io.claudeflow.swarm.hivemind.ledger.task.SpentBudget;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
@@ -23,7 +24,9 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.voting.Decision;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a task in the form that is sent over the event bus. {@link LedgerView#state} adds its decision and its use of language models. */
@@ -63,9 +66,15 @@ public final class TaskStates {
         if (BaselineStop.hasStoppedAsMissing(task)) {
             return List.of(TaskCodes.CHECK_LACKS_DEPENDENCY);
         }
-        return task.steps().stream().map(Step::output).anyMatch(output -> output != null && output.keyRefused())
-                ? List.of(TaskCodes.KEY_REFUSED)
-                : List.of();
+        var codes = new ArrayList<String>();
+        if (task.steps().stream().map(Step::output).anyMatch(output -> output != null && output.keyRefused())) {
+            codes.add(TaskCodes.KEY_REFUSED);
+        }
+        var outcome = Objects.requireNonNull(task.outcome());
+        if (TaskCodes.BUDGET_SPENT.equals(outcome.reason()) || SpentBudget.namedIn(outcome.message()).isPresent()) {
+            codes.add(TaskCodes.BUDGET_SPENT);
+        }
+        return codes;
     }
 
     private static @Nullable String placedBy(Task task) {

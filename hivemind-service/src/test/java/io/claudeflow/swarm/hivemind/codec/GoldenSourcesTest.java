@@ -7,6 +7,7 @@ import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
+import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.rules.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
@@ -15,6 +16,7 @@ import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.mesh.hivemind.ItemSources;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import java.io.ByteArrayInputStream;
@@ -82,5 +84,7 @@ class GoldenSourcesTest {
         assertEquals(List.of(WARNING), first.warnings());
         assertLinesMatch(List.of("to check: 2 of 3 items, such as .*: tax was not found in the document",
                 "not checked: 1 of 3 items, .*no record of the lookup.*"), TaskWarnings.of(task, null));
+        assertEquals(new TaskOutput.Items(3, 0, 2, null, TaskWarnings.of(task, null).getFirst()),
+                TaskStates.of(task, null).output().items());
     }
 }

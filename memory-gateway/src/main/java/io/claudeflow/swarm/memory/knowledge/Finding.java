@@ -3,7 +3,6 @@ package io.claudeflow.swarm.memory.knowledge;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -55,7 +54,7 @@ public record Finding(String text, @Nullable String failure, @Nullable String sc
      */
     public record Review(String by, Status verdict, String reason, Instant at, @Nullable Boolean automatic) {
         boolean repeatsFinding() {
-            return automatic == null ? ReleasedTexts.saysFindingWasRepeated(reason) : automatic;
+            return automatic == null ? reason.equals("found the same") : automatic;
         }
 
         boolean ofAgent() {

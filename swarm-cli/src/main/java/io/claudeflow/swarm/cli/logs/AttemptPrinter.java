@@ -2,18 +2,13 @@ package io.claudeflow.swarm.cli.logs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.terminal.Terminal;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
+import io.claudeflow.swarm.mesh.agent.LogGap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 
 /** Prints each line of a task's attempts once, although it may come from the shared memory and from a pod, and several times. Any thread. */
 final class AttemptPrinter {
-    /** What an agent writes into its pod's log in place of lines that came too fast. */
-    private static final Pattern LEFT_OUT = Pattern
-            .compile(ReleasedTexts.LOG_GAP_MARKER.formatted("(\\d{1,18})", "\\d+"));
-
     private final Terminal terminal;
     private final boolean prefix;
     /** The number of the last printed line. */
@@ -58,10 +53,7 @@ final class AttemptPrinter {
     /** Begins one reading of pods' logs from their start. The result is for one thread. */
     BiConsumer<Attempt, String> reading() {
         var numbers = new HashMap<Attempt, Long>();
-        return (attempt, text) -> {
-            var gap = LEFT_OUT.matcher(text);
-            line(attempt, numbers.merge(attempt, gap.matches() ? Long.parseLong(gap.group(1)) : 1, Long::sum), text);
-        };
+        return (attempt, text) -> line(attempt, numbers.merge(attempt, LogGap.count(text), Long::sum), text);
     }
 
     private synchronized void line(Attempt attempt, long number, String text) {

@@ -20,6 +20,8 @@ class OverviewTest {
                         "2 of 2 matching agents are busy, 2nd in line")
                 .map(OverviewTest::pending)
                 .toList();
+        tasks.subList(2, 4)
+                .forEach(task -> task.json().withObject("/status").putArray("codes").add(TaskCodes.AGENTS_BUSY));
 
         assertEquals(
                 List.of("2 Pending: 2 of 2 matching agents are busy",

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.agent.executor.shell.ModelShell;
 import io.claudeflow.swarm.agent.llm.Assignment;
 import io.claudeflow.swarm.agent.llm.Conversation;
 import io.claudeflow.swarm.agent.llm.ConversationLoop;
+import io.claudeflow.swarm.agent.llm.DroppedEdits;
 import io.claudeflow.swarm.agent.llm.ListCalls;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.PartReader;
@@ -26,7 +27,6 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.time.AwakeTimer;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -174,9 +174,7 @@ final class LlmRun implements StepRun {
     private String answer(String text) {
         return files.droppedEdits().isEmpty()
                 ? text
-                : ReleasedTexts.DROPPED_EDITS_MARKER + request.mask().on(String.join(", ", files.droppedEdits()))
-                        + "]\n"
-                        + text;
+                : DroppedEdits.note(request.mask().on(String.join(", ", files.droppedEdits()))) + text;
     }
 
     private ConversationLoop.End converse(DocumentReader documents, StepLists lists) throws IOException {

@@ -7,13 +7,13 @@ import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.documents.Gaps;
+import io.claudeflow.swarm.documents.KeptWarnings;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.learn.ItemText;
 import io.claudeflow.swarm.documents.source.CheckWarning;
 import io.claudeflow.swarm.documents.source.Lookup;
 import io.claudeflow.swarm.documents.source.RepeatedRows;
 import io.claudeflow.swarm.documents.source.SeveralDocuments;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.io.IOException;
@@ -60,7 +60,7 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, RunO
         var value = parsed(answer);
         return new Doubts(
                 output.takeWarnings(
-                        warning -> Gaps.castsDoubt(warning, value) || ReleasedTexts.saysItemWasNotRead(warning))
+                        warning -> Gaps.castsDoubt(warning, value) || KeptWarnings.saysItemWasNotRead(warning))
                         .stream()
                         .map(Gaps::reason)
                         .toList(),

@@ -10,8 +10,8 @@ import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.kit.time.AwakeClock;
+import io.claudeflow.swarm.mesh.agent.ExitMessage;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.sandbox.StepFolder;
 import io.claudeflow.swarm.workspace.environment.MachineLock;
@@ -261,7 +261,7 @@ final class ShellRun {
         // bash names the script's file, but its folder no longer exists when a person reads the message.
         var line = (files != null && files.isCheck() ? output.lastLines() : output.lastErrorLine())
                 .replace(folder.script() + ": ", "");
-        var sentence = ReleasedTexts.EXIT_CODE_MARKER + exit + (line.isEmpty() ? "" : ": " + line);
+        var sentence = ExitMessage.of(exit, line);
         return exit == NOT_FOUND && (line.endsWith("not found") || line.endsWith("No such file or directory"))
                 ? sentence + "; install that command in the agent's image, or on this machine"
                 : sentence;

@@ -34,7 +34,8 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
         @Nullable List<TaskOutput.Total> data, @Nullable String resultKey, @Nullable String resultWarning,
         long generation, @Nullable VoteSummary vote, @Nullable Boolean inputRequired,
         TaskOutput.@Nullable Reuse reuse, @Nullable String submittedBy,
-        @Nullable List<DecidedApproval> decidedApprovals, @Nullable Proof proof, @Nullable List<String> codes) {
+        @Nullable List<DecidedApproval> decidedApprovals, @Nullable Proof proof, @Nullable List<String> codes,
+        TaskOutput.@Nullable Items items) {
 
     /** The strategy that {@code adaptive} has chosen. */
     record Strategy(String chosen, String reason) {
@@ -99,7 +100,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 state.generation(), whole ? task.vote() : null, llm == null || llm.approvals().isEmpty() ? null : true,
                 output.reuse(), task.submittedBy().isEmpty() ? null : task.submittedBy(),
                 whole && llm != null && !llm.decided().isEmpty() ? llm.decided() : null, output.proof(),
-                output.codes().isEmpty() ? null : output.codes());
+                output.codes().isEmpty() ? null : output.codes(), output.items());
     }
 
     /** Null: the header is not valid. Parsing it would return a new random id each time. */

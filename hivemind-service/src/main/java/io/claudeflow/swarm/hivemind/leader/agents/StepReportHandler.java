@@ -21,7 +21,6 @@ import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.agent.v1.Reject;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import java.util.Collection;
@@ -231,7 +230,7 @@ public final class StepReportHandler {
     }
 
     private void reject(AgentSession session, String agent, Reject reject, long now) {
-        if (reject.getDraining() || ReleasedTexts.saysAgentIsDraining(reject.getReason())) {
+        if (reject.getDraining()) {
             session.draining = true;
             dispatch.leave(agent);
         }

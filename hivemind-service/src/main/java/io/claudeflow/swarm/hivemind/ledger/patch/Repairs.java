@@ -2,7 +2,6 @@ package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * own checks. When patches have passed but none is proven, their candidates are asked once for a test.
  */
 public final class Repairs {
+    /** Ends the report of a failed check. An agent looks for the whole report in a stored conversation, so this text must not change. */
+    private static final String ATTEMPT = "\n(This was attempt %s of the check.)";
     private static final Step.End OUTDATED = new Step.End(Step.End.Kind.SKIPPED, null, false,
             "it was about the patch of an earlier round");
 
@@ -172,7 +173,7 @@ public final class Repairs {
         return check == null
                 ? ""
                 : (check.resultOrEmpty().isEmpty() ? check.failure() : check.resultOrEmpty())
-                        + ReleasedTexts.CHECK_ATTEMPT_MARKER.formatted(check.begun());
+                        + ATTEMPT.formatted(check.begun());
     }
 
     /** The number of rounds that have begun. */

@@ -11,7 +11,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.RunHistory;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.text.EnumNames;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
+import io.claudeflow.swarm.mesh.agent.ExitMessage;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
@@ -146,7 +146,7 @@ final class ReportRules {
         if (Objects.equals(report.exitCode(), 0) && !report.message().isEmpty()) {
             return "failed: " + report.message();
         }
-        var code = ReleasedTexts.EXIT_CODE_MARKER + report.exitCode();
+        var code = ExitMessage.of(report.exitCode(), "");
         return "ended with " + (report.message().startsWith(code)
                 ? report.message()
                 : code + (report.message().isEmpty() ? "" : ": " + report.message()));

@@ -8,7 +8,6 @@ import io.claudeflow.swarm.hivemind.ledger.swarm.DecisionsImage;
 import io.claudeflow.swarm.hivemind.ledger.swarm.SwarmSettings;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import java.time.Instant;
@@ -20,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the saved ledger of a swarm into the first state of its successor. Pure. */
 public final class RestoredLedger {
+    /** Releases up to 0.5.0 have stored the cancellation after a restore with only this reason. */
+    private static final String REASON_WITHOUT_KIND = "the swarm was restored from a backup";
     private static final String REASON = "the swarm was restored from a backup";
     /** These registers name pods of the earlier swarm. */
     private static final Set<String> OF_PODS = Set.of("memory", Registers.EXPERIENCE);
@@ -108,7 +109,7 @@ public final class RestoredLedger {
     static boolean cancels(Task task, Task.@Nullable TerminationRequest request) {
         return request != null
                 && (request.kind() == Task.TerminationRequest.Kind.RESTORED
-                        || ReleasedTexts.saysSwarmWasRestored(request.reason()))
+                        || request.reason().startsWith(REASON_WITHOUT_KIND))
                 || task.about().origin() == TaskOrigin.KUBERNETES && task.about().generation() == 0;
     }
 }

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.step;
 
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.time.Instant;
 import java.util.List;
@@ -68,7 +67,8 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
      */
     public record Progress(@Nullable Integer percent, String message, boolean waiting) {
         public Progress {
-            waiting = waiting || ReleasedTexts.saysWaitingForService(message);
+            // Releases up to 0.5.0 have stored a wait with only its message.
+            waiting = waiting || message.startsWith("waits for the swarm's ");
         }
 
         public Progress(@Nullable Integer percent, String message) {

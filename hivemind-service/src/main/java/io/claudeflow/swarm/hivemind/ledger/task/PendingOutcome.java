@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.task;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import java.util.Map;
@@ -13,6 +12,8 @@ public record PendingOutcome(TaskPhase phase, @Nullable String reason, String me
         boolean truncated) {
     /** The reason of a task whose work has completed, and whose onExit has failed. */
     private static final String EXIT_FAILED = "OnExitFailed";
+    /** Separates the message of the work from that of onExit in a stored outcome, so this text must not change. */
+    private static final String ON_EXIT_SEPARATOR = ", but onExit failed: ";
 
     /** Null: the task's onExit does not run now. */
     public static @Nullable PendingOutcome of(Task task) {
@@ -29,14 +30,14 @@ public record PendingOutcome(TaskPhase phase, @Nullable String reason, String me
         return outcome == null || !EXIT_FAILED.equals(outcome.reason())
                 ? null
                 : new PendingOutcome(TaskPhase.COMPLETED, null,
-                        String.valueOf(outcome.message()).split(ReleasedTexts.ON_EXIT_MARKER, 2)[0],
+                        String.valueOf(outcome.message()).split(ON_EXIT_SEPARATOR, 2)[0],
                         outcome.result(), outcome.truncated());
     }
 
     /** The outcome after onExit has failed. */
     public PendingOutcome after(String failure) {
         return phase == TaskPhase.COMPLETED
-                ? new PendingOutcome(TaskPhase.FAILED, EXIT_FAILED, message + ReleasedTexts.ON_EXIT_MARKER + failure,
+                ? new PendingOutcome(TaskPhase.FAILED, EXIT_FAILED, message + ON_EXIT_SEPARATOR + failure,
                         result, truncated)
                 : new PendingOutcome(phase, reason, message + "; onExit failed too: " + failure, result, truncated);
     }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.ledger.task;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTree;
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.ItemSources;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
@@ -20,11 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param duration of the last attempt that has ended
  * @param message why it has not completed, or why its last attempt has failed
  * @param sourcesKey the key in the shared memory of sources that have more values than {@code sources}
+ * @param spentBudget the name of the {@link SpentBudget} that has ended it, such as {@code TaskTokens}
  */
 public record StepSummary(String subtask, @Nullable String item, String phase, @Nullable String agent, int attempts,
         @Nullable String duration, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
         @Nullable String message, @Nullable String resultKey, String step, @Nullable List<String> warnings,
-        @Nullable ItemSources sources, @Nullable String sourcesKey) {
+        @Nullable ItemSources sources, @Nullable String sourcesKey, @Nullable String spentBudget) {
     /** The candidates and the checks count as the items of two subtasks with these names. */
     public static StepSummary of(Task task, Step step) {
         var label = task.spec().workflow().label(step.path()).split("/", 2);
@@ -45,7 +47,8 @@ public record StepSummary(String subtask, @Nullable String item, String phase, @
                 sources.flatMap(own -> ItemSources.parse(own.json())).orElse(null),
                 sources.filter(own -> !own.digest().isEmpty())
                         .map(own -> AgentVariables.RESULTS + "/" + own.digest())
-                        .orElse(null));
+                        .orElse(null),
+                SpentBudget.namedIn(message(step)).map(EnumNames::pascal).orElse(null));
     }
 
     public static SubtaskState.Phase phase(Step step) {

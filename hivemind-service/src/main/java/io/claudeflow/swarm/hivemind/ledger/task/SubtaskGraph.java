@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Read-only queries on a task's graph of subtasks. Only {@link #said} looks at each item. */
 public final class SubtaskGraph {
+    private static final String SUBTASK_FAILED = "SubtaskFailed";
     /** Most agents that the state of a subtask names. */
     private static final int AGENTS = 32;
     /** Most failed items of a subtask that a message names. */
@@ -108,13 +109,9 @@ public final class SubtaskGraph {
 
     /** Counts and names the failed items of each subtask, as the beginning of a sentence; empty: there are none. */
     public String failedItems() {
-        var workflow = task.spec().workflow();
         var text = new StringBuilder();
-        for (var subtask : workflow.subtasks()) {
-            var failed = steps(subtask).having(StepTrait.INCOMPLETE)
-                    .filter(step -> step.failure() != null && step.begun() > 0)
-                    .flatMap(step -> Stream.ofNullable(workflow.item(step.path())))
-                    .toList();
+        for (var subtask : task.spec().workflow().subtasks()) {
+            var failed = failedItems(subtask);
             if (!failed.isEmpty()) {
                 text.append("%d of %d %s failed (%s%s); ".formatted(failed.size(), subtask.items().size(),
                         isTable() ? noun() + "s" : "items of " + subtask.name(),
@@ -123,6 +120,14 @@ public final class SubtaskGraph {
             }
         }
         return text.toString();
+    }
+
+    /** Returns the items of the subtask that have run and failed. */
+    List<String> failedItems(Subtask subtask) {
+        return steps(subtask).having(StepTrait.INCOMPLETE)
+                .filter(step -> step.failure() != null && step.begun() > 0)
+                .flatMap(step -> Stream.ofNullable(task.spec().workflow().item(step.path())))
+                .toList();
     }
 
     /** Whether its only subtask is the one that the command and the Python client create for items. Their users know of no subtask. */
@@ -151,10 +156,17 @@ public final class SubtaskGraph {
         if (stored == null) {
             return null;
         }
-        return ("SubtaskFailed".equals(reason) ? failedItems() : "")
-                + (isTable()
-                        ? stored.replaceFirst("^[^(:]*\\beach \\((.*?)\\)(?=[^():]*: )", noun() + " $1")
-                        : stored);
+        return (SUBTASK_FAILED.equals(reason) ? failedItems() : "") + withItemNamed(stored);
+    }
+
+    /** Returns the {@link #message} without the count of failed items, or null if the task has not failed because of a subtask. */
+    @Nullable
+    String firstFailure(@Nullable String reason, @Nullable String stored) {
+        return stored != null && SUBTASK_FAILED.equals(reason) ? withItemNamed(stored) : null;
+    }
+
+    private String withItemNamed(String stored) {
+        return isTable() ? stored.replaceFirst("^[^(:]*\\beach \\((.*?)\\)(?=[^():]*: )", noun() + " $1") : stored;
     }
 
     /** What the steps of the task are called in a message. */

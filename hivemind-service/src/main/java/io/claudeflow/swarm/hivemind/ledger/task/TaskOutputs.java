@@ -149,7 +149,22 @@ public final class TaskOutputs {
     public TaskOutput summary(List<String> warnings, @Nullable Proof proof, List<String> codes) {
         return new TaskOutput(warnings, task.terminal() ? totals() : List.of(),
                 task.terminal() && ItemSettings.of(task.spec().agentFields()).reuse() != null ? reuse() : null,
-                proof, codes);
+                proof, codes, items());
+    }
+
+    private TaskOutput.@Nullable Items items() {
+        var outcome = task.outcome();
+        var subtasks = task.spec().workflow().subtasks();
+        int total = outcome == null ? 0 : subtasks.stream().mapToInt(subtask -> subtask.items().size()).sum();
+        if (outcome == null || total == 0) {
+            return null;
+        }
+        var graph = new SubtaskGraph(task);
+        var sources = new TaskSources(task);
+        return new TaskOutput.Items(total,
+                subtasks.stream().mapToInt(subtask -> graph.failedItems(subtask).size()).sum(),
+                sources.countToCheck(), graph.firstFailure(outcome.reason(), outcome.message()),
+                sources.toCheckWarning().orElse(null));
     }
 
     private TaskOutput.Reuse reuse() {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 /** Read-only queries on where the values of a task's items were found. */
 public final class TaskSources {
+    private static final String TO_CHECK = "to check";
     /** A replica of release 0.4.0 drops the sources that an agent reports. */
     private static final StepOutput.Sources UNRECORDED = new StepOutput.Sources(ItemSources.NOT_CHECKED,
             ItemSources.NONE.json(), "",
@@ -39,13 +40,28 @@ public final class TaskSources {
 
     /** Returns at most three sentences, however many items there are. It reads all steps. */
     public List<String> warnings() {
-        var items = wanted ? task.steps().stream().filter(step -> of(step).isPresent()).toList() : List.<Step>of();
-        return Stream.of(
-                summary(items, "to check",
-                        sources -> sources.status().equals(ItemSources.TO_CHECK) ? sources.warning() : ""),
+        var items = items();
+        return Stream.of(summary(items, TO_CHECK, TaskSources::reasonToCheck),
                 summary(items, "not checked",
                         sources -> sources.status().equals(ItemSources.NOT_CHECKED) ? sources.warning() : ""),
                 summary(items, "sources are incomplete", StepOutput.Sources::loss)).flatMap(Optional::stream).toList();
+    }
+
+    int countToCheck() {
+        return (int) items().stream().filter(step -> !reasonToCheck(of(step).orElseThrow()).isEmpty()).count();
+    }
+
+    /** Returns the one of the {@link #warnings} that counts the items to check. */
+    Optional<String> toCheckWarning() {
+        return summary(items(), TO_CHECK, TaskSources::reasonToCheck);
+    }
+
+    private List<Step> items() {
+        return wanted ? task.steps().stream().filter(step -> of(step).isPresent()).toList() : List.of();
+    }
+
+    private static String reasonToCheck(StepOutput.Sources sources) {
+        return sources.status().equals(ItemSources.TO_CHECK) ? sources.warning() : "";
     }
 
     /** @param sentence is empty for an item that is not concerned, and otherwise begins with the heading */

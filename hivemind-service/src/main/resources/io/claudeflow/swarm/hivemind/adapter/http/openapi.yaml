@@ -1646,6 +1646,7 @@ components:
               warnings: {type: array, items: {type: string}}
               step: {type: string, description: "Its path, as a conversation has it."}
               resultKey: {type: string, description: "The key of the whole result in the shared memory, if it is truncated here."}
+              spentBudget: {enum: [TaskTokens, TaskCost, SwarmTokens], description: The budget that has ended it.}
               sourcesKey: {type: string, description: "The key of the whole `sources` in the shared memory, if only some of their values are here."}
               sources:
                 type: object
@@ -1826,7 +1827,18 @@ components:
         codes:
           type: array
           items: {type: string}
-          description: "Stable codes for what the message says: WaitingForService, KeyRefused, CheckLacksDependency or CheckLacksNetwork. A later release may add others."
+          description: "Stable codes for what the message says: WaitingForService, KeyRefused, CheckLacksDependency, CheckLacksNetwork or BudgetSpent. A later release may add others."
+        items:
+          type: object
+          description: Of a task with items that has ended.
+          additionalProperties: false
+          required: [total, failed, toCheck]
+          properties:
+            total: {type: integer, description: The items of all subtasks.}
+            failed: {type: integer, description: Items that have run and failed.}
+            toCheck: {type: integer, description: "With `each.sources`, items whose answers are to check."}
+            firstFailure: {type: string, description: "If the task has failed because a subtask has, the message without the count of failed items."}
+            toCheckWarning: {type: string, description: The warning that counts the items to check.}
         generation: {type: integer, description: It grows with each change and each retry.}
         inputRequired: {type: boolean, description: Whether a call waits for approval.}
         reuse:

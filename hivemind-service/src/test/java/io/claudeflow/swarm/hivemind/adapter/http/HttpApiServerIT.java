@@ -137,7 +137,7 @@ class HttpApiServerIT {
                             new ItemSources(ItemSources.TO_CHECK, Map.of("/tax", ItemSources.Value.NOT_FOUND,
                                     "/total",
                                     new ItemSources.Value(true, "a.pdf", 2, 14, "text", "Total ", "34,73", " EUR"))),
-                            "results/b")),
+                            "results/b", "TaskTokens")),
                     "1"));
         }
 

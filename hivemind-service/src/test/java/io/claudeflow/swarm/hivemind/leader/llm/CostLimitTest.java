@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.leader.TestLeader;
+import io.claudeflow.swarm.hivemind.ledger.task.SpentBudget;
 import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
 import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -28,6 +29,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +90,7 @@ class CostLimitTest extends TestLeader {
         end(ids, "0.6");
         assertRefused(GatewayProtocol.BUDGET_SPENT, "the task's budget of $3.00 is spent (the calls have cost $3.10)",
                 callFor("0.1"));
+        assertEquals(Optional.of(SpentBudget.TASK_COST), SpentBudget.namedIn(callFor("0.1").cause().getMessage()));
     }
 
     @Test

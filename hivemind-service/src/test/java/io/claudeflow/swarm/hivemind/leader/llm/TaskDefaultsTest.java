@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.task.SpentBudget;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
@@ -76,6 +77,7 @@ class TaskDefaultsTest extends PromptFixture {
         assertEquals("the task's budget of 1000000 tokens is spent (1000000 were used); this is the default, so set a"
                 + " larger budget.tokens, or run 'swarm task retry --tokens N TASK'",
                 callAfter(1_000_000).cause().getMessage());
+        assertEquals(Optional.of(SpentBudget.TASK_TOKENS), SpentBudget.namedIn(callAfter(0).cause().getMessage()));
 
         ask(new HivemindCommand.UpdateTask("t", 2, false, 50, null, new TaskBudget(2_000_000L, null, null))).await();
         assertTrue(callAfter(1).succeeded());

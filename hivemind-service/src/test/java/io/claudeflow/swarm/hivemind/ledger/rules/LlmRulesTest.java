@@ -153,6 +153,7 @@ class LlmRulesTest {
     void aSpentBudgetIsNotRetried() {
         ledger.apply(Samples.finished("t", 1, "a", LedgerCommand.Ending.BUDGET_SPENT));
         assertEquals("BudgetSpent", ledger.state("t").reason());
+        assertEquals(List.of("BudgetSpent"), ledger.state("t").output().codes());
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import java.util.Collections;
@@ -106,10 +107,25 @@ class RerunTest {
         var task = ledger.task("t");
         assertEquals("2 of 3 items failed (a, b); item a failed: ended with exit code 3: bad",
                 TaskStates.of(task, null).message());
+        assertEquals(new TaskOutput.Items(3, 2, 0, "item a failed: ended with exit code 3: bad", null),
+                TaskStates.of(task, null).output().items());
         assertEquals(new StepSummary("each", "b", "Failed", Samples.assignment("a").agentName(), 1, "5ms", 4, null,
-                false, "ended with exit code 4: bad", null, "sub/each/1", null, null, null),
+                false, "ended with exit code 4: bad", null, "sub/each/1", null, null, null, null),
                 StepSummary.of(task, task.steps().get(2)));
         assertEquals("Cancelled", StepSummary.of(task, task.steps().get(3)).phase());
+    }
+
+    @Test
+    void aBudgetThatHasEndedAnItemIsAFieldOfItsRunAndACodeOfItsTask() {
+        submit("", 0, true, EACH.each(List.of("a")));
+        var key = ledger.task("t").key(Objects.requireNonNull(ledger.task("t").step("sub/each/0")));
+        ledger.apply(new LedgerCommand.Assign(key, Samples.assignment("a")),
+                Fixtures.stepFinished(key, "a", LedgerCommand.Ending.BUDGET_SPENT, -1, "", false, 5,
+                        "the task's budget of 10 tokens is spent (12 were used)"));
+
+        var task = ledger.task("t");
+        assertEquals("TaskTokens", StepSummary.of(task, task.steps().get(1)).spentBudget());
+        assertEquals(List.of("BudgetSpent"), TaskStates.of(task, null).output().codes());
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.jobs.result;
 
+import io.claudeflow.swarm.client.task.ReleasedStatus;
 import io.claudeflow.swarm.jobs.patch.Candidate;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +20,7 @@ final class NextSteps {
         var retry = "To go on: swarm task retry " + task + " --wait";
         if (codes.contains(TaskCodes.KEY_REFUSED) || candidates.stream()
                 .filter(one -> one.check().isEmpty())
-                .anyMatch(one -> ReleasedTexts.taskCodes(List.of(), one.message()).contains(TaskCodes.KEY_REFUSED))) {
+                .anyMatch(one -> ReleasedStatus.saysKeyWasRefused(one.message()))) {
             return List
                     .of("The provider has refused the key. To correct it: swarm llm use PROVIDER/MODEL --key-env NAME"
                             + selection, retry);

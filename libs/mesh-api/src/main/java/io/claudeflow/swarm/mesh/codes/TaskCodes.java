@@ -15,6 +15,8 @@ public final class TaskCodes {
     public static final String CHECK_LACKS_NETWORK = "CheckLacksNetwork";
     /** {@code consensus.stopIfMissing} has ended the task. */
     public static final String CHECK_LACKS_DEPENDENCY = "CheckLacksDependency";
+    /** The task has failed, because its own budget or the swarm's budget is spent. */
+    public static final String BUDGET_SPENT = "BudgetSpent";
     /** A warning says that the pull request conflicts with its base. Only the status of a SwarmTask has this code. */
     public static final String PULL_REQUEST_CONFLICTS = "PullRequestConflicts";
 

@@ -2,12 +2,13 @@ package io.claudeflow.swarm.client.task;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.kube.KubeObject;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record TaskStatus(String phase, String reason, String message, int exitCode, Execution execution,
         @Nullable Integer progress, @Nullable Candidates candidates, String waitingCall, boolean inputRequired,
-        Result result, List<String> warnings, @Nullable Reuse reuse, @Nullable TokenUsage usage, Set<String> codes) {
+        Result result, List<String> warnings, @Nullable Reuse reuse, @Nullable TokenUsage usage, Set<String> codes,
+        Items items) {
     private static final Set<String> FINAL_PHASES = Set.of("Completed", "Failed", "Cancelled");
 
     /** Where the task runs, which attempt this is, and how long it took. */
@@ -40,6 +42,14 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
 
     /** How many items got an earlier result, and how many ran. */
     public record Reuse(int reused, int ran) {}
+
+    /**
+     * How the items of a task have ended. The counts are 0 until the task has ended.
+     *
+     * @param firstFailure the message without the count of failed items; empty unless the task has failed because a subtask has
+     * @param toCheckWarning the warning that counts the items to check
+     */
+    public record Items(int failed, int toCheck, String firstFailure, String toCheckWarning) {}
 
     /** Reads the status of a SwarmTask. */
     public static TaskStatus ofResource(KubeObject task) {
@@ -88,12 +98,22 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
                 execution,
                 status.hasNonNull("progress") ? Integer.valueOf(status.path("progress").asInt()) : null, candidates,
                 status.at("/approvals/0/id").asText(""), inputRequired, result, texts(status.path("warnings")), reuse,
-                TokenUsage.of(status.path("usage")).orElse(null), codes(status));
+                TokenUsage.of(status.path("usage")).orElse(null), codes(status), items(status));
     }
 
-    /** Reads the {@link TaskCodes} of a status, also if an older swarm has written only a message. */
+    /** Reads the {@link TaskCodes} of a status, also if an earlier release has stored only a message. */
     public static Set<String> codes(JsonNode status) {
-        return ReleasedTexts.taskCodes(texts(status.path("codes")), status.path("message").asText(""));
+        return Stream
+                .concat(texts(status.path("codes")).stream(), ReleasedStatus.codes(status.path("message").asText("")))
+                .collect(Collectors.toSet());
+    }
+
+    private static Items items(JsonNode status) {
+        var items = status.path("items");
+        return items.isObject()
+                ? new Items(items.path("failed").asInt(), items.path("toCheck").asInt(),
+                        items.path("firstFailure").asText(""), items.path("toCheckWarning").asText(""))
+                : ReleasedStatus.items(status.path("message").asText(""), texts(status.path("warnings")));
     }
 
     private static String whyNotAccepted(KubeObject task) {

@@ -4,7 +4,6 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.Reviews;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +20,9 @@ public record Conflicts(boolean found, List<String> warnings) {
 
     /** Whether a warning in the task's status says that its pull request conflicts with the base. */
     public static boolean areNamedIn(SwarmTask task) {
-        return ReleasedTexts.taskCodes(task.getStatus().codes(), String.join("\n", task.getStatus().warnings()))
-                .contains(TaskCodes.PULL_REQUEST_CONFLICTS);
+        // Releases up to 0.5.0 have stored the warning without its code.
+        return task.getStatus().codes().contains(TaskCodes.PULL_REQUEST_CONFLICTS)
+                || task.getStatus().warnings().stream().anyMatch(one -> one.contains("conflicts with its base"));
     }
 
     /** Blocks for up to 16 s, and never fails the delivery. A conflict that the task's status has named before its work is not named again. */

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.operator.mesh.neural;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelState;
 import io.claudeflow.swarm.mesh.neural.NeuralReply.ModelStatus;
@@ -42,9 +41,7 @@ public record ModelReport(SwarmCluster cluster, List<DeclaredModel> declared, Ma
                         ConditionState.yes(type, ConditionCatalog.SERVING, "Agents can call their language models.");
                     case LOADING -> ConditionState.no(type, ConditionCatalog.LOADING, status.problem() + ".");
                     case FAILED -> ConditionState.no(type,
-                            status.budgetSpent() || ReleasedTexts.saysSwarmBudgetIsSpent(status.problem())
-                                    ? ConditionCatalog.BUDGET_SPENT
-                                    : ConditionCatalog.INVALID,
+                            status.budgetSpent() ? ConditionCatalog.BUDGET_SPENT : ConditionCatalog.INVALID,
                             status.problem());
                 });
     }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.mesh.task;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.DataStatus;
+import io.claudeflow.swarm.api.v1alpha1.task.ItemsStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.ProofStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.ReuseStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
@@ -185,6 +186,10 @@ final class TaskStatus {
                         .orElse(null))
                 .reuse(Optional.ofNullable(state.output().reuse())
                         .map(items -> new ReuseStatus(items.reused(), items.ran()))
+                        .orElse(null))
+                .items(Optional.ofNullable(state.output().items())
+                        .map(items -> new ItemsStatus(items.total(), items.failed(), items.toCheck(),
+                                items.firstFailure(), items.toCheckWarning()))
                         .orElse(null))
                 .warnings(state.output().warnings())
                 .codes(codes(state, placement))

@@ -10,7 +10,7 @@ import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.jobs.patch.Distrust;
 import io.claudeflow.swarm.jobs.patch.EarlierVerdicts;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
+import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -103,16 +103,20 @@ public record JobOutcome(String phase, String verdict, String detail, boolean in
             words.add((ended ? "" : Phrases.grouped(done) + " of ") + Phrases.grouped(items)
                     + (hasDocuments(parts.getFirst()) ? " document" : " row") + (items == 1 ? "" : "s"));
         }
-        count(sum(statuses, status -> ReleasedTexts.failedItems(status.message())), " failed", words);
-        var warnings = statuses.stream().flatMap(status -> status.warnings().stream()).toList();
-        count(sum(warnings, ReleasedTexts::itemsToCheck) + (ended ? sum(parts, JobOutcome::duplicates) : 0),
+        count(sum(statuses, JobOutcome::failedItems), " failed", words);
+        count(sum(statuses, status -> status.items().toCheck()) + (ended ? sum(parts, JobOutcome::duplicates) : 0),
                 " to check", words);
-        var others = warnings.stream().filter(warning -> ReleasedTexts.itemsToCheck(warning) == 0).distinct().toList();
+        var others = statuses.stream()
+                .flatMap(status -> status.warnings()
+                        .stream()
+                        .filter(warning -> !warning.equals(status.items().toCheckWarning())))
+                .distinct()
+                .toList();
         countWarnings(others, words);
         var detail = Stream.concat(
                 parts.stream()
                         .filter(part -> List.of("Failed", "Refused", "Pending").contains(TaskRow.phaseOf(part)))
-                        .map(part -> cause(part).replaceFirst("^\\d+ of \\d+ \\w+ failed \\(.*?\\); ", "")),
+                        .map(JobOutcome::causeWithoutCount),
                 others.stream());
         return new JobOutcome(phase, words.isEmpty() ? "no rows yet" : String.join(", ", words),
                 interrupted ? "" : detail.findFirst().orElse(""), interrupted);
@@ -132,7 +136,17 @@ public record JobOutcome(String phase, String verdict, String detail, boolean in
     /** A part whose items have all failed has a fault that stops its table, such as a refused key. */
     private static boolean lacksLaterParts(KubeObject last, int count) {
         return TablePart.of(last).filter(part -> part.number() < count).isPresent()
-                && ReleasedTexts.failedItems(last.text("status.message")) < steps(last, 1);
+                && failedItems(TaskStatus.ofResource(last)) < steps(last, 1);
+    }
+
+    /** Counts only the items that have made their task fail. A task that went on without its failed items has a warning about them. */
+    private static long failedItems(TaskStatus status) {
+        return status.items().firstFailure().isEmpty() ? 0 : status.items().failed();
+    }
+
+    private static String causeWithoutCount(KubeObject part) {
+        var failure = TaskStatus.ofResource(part).items().firstFailure();
+        return failure.isEmpty() || part.refusal().isPresent() ? cause(part) : failure;
     }
 
     static boolean hasDocuments(KubeObject task) {
@@ -147,7 +161,7 @@ public record JobOutcome(String phase, String verdict, String detail, boolean in
 
     private static boolean isOverBudget(TaskStatus status) {
         return status.phase().equals("Failed")
-                && (status.reason().equals("BudgetSpent") || ReleasedTexts.saysBudgetIsSpent(status.message()));
+                && (status.reason().equals(TaskCodes.BUDGET_SPENT) || status.codes().contains(TaskCodes.BUDGET_SPENT));
     }
 
     /** One of the two numbers in a subtask's "3/10". */

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.terminal.Line;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.ReleasedStatus;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.jobs.models.ModelCheck;
 import io.claudeflow.swarm.kit.config.Durations;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +76,7 @@ public record TaskRow(String name, String uid, String from, String phase, Instan
 
     /** The message of a completed task only counts its warnings, or points to them. */
     private static String message(KubeObject task) {
-        var message = task.text("status.message").replace(ReleasedTexts.SEE_WARNINGS, "");
+        var message = ReleasedStatus.withoutPointerToWarnings(task.text("status.message"));
         var warnings = task.texts("status.warnings");
         return warnings.isEmpty() || !task.text("status.phase").equals("Completed")
                 ? message

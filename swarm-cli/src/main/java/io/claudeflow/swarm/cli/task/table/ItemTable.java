@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Phrases;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
+import io.claudeflow.swarm.mesh.agent.ExitMessage;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,9 +29,7 @@ final class ItemTable {
                     item.has("duplicateOf")
                             ? "the same content as " + item.path("duplicateOf").asText()
                             : item.has("message")
-                                    ? item.path("message")
-                                            .asText()
-                                            .replaceFirst("^[^:]*?" + ReleasedTexts.EXIT_CODE_MARKER, "exit ")
+                                    ? ExitMessage.shortened(item.path("message").asText())
                                     : (item.has("warnings") ? "(warning) " : "") + item.path("result").asText()));
         }
         Columns.printFitting(terminal, rows, wide);

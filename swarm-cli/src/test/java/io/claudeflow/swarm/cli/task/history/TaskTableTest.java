@@ -109,6 +109,17 @@ class TaskTableTest {
     }
 
     @Test
+    void theCountsOfATableDoNotDependOnTheWordsOfItsStatus() {
+        var first = part(1,
+                "phase: Completed, warnings: [look at some, odd], items: {failed: 0, toCheck: 3, toCheckWarning: look at some}");
+        var second = part(2,
+                "phase: Failed, message: any words, codes: [BudgetSpent], items: {failed: 2, toCheck: 0, firstFailure: no money}");
+
+        assertEquals("over budget, 2 of 3 parts, 4,000 rows, 2 failed, 3 to check, 1 warning; $0.50; "
+                + "/data/r.csv: payer, due; no money", message(first, second));
+    }
+
+    @Test
     void aTableThatLacksPartsIsInterruptedOnlyIfNothingElseHasStoppedIt() {
         var cancelled = part(1, "phase: Completed");
         cancelled.json().withObject("/metadata/annotations").put("swarm.claudeflow.io/table-cancelled", "true");

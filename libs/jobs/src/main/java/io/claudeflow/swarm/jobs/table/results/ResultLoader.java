@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.ReleasedStatus;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.jobs.table.answers.Explode;
@@ -15,7 +16,6 @@ import io.claudeflow.swarm.jobs.table.marks.UnreadMarks;
 import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredField;
-import io.claudeflow.swarm.mesh.codes.ReleasedTexts;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -95,11 +95,11 @@ public final class ResultLoader {
 
     /** Rewrites the message about a spent budget. The hive-mind names the share of one part, but a retry has to raise the budget of the whole table. */
     private static void nameBudgetOfTable(JsonNode run) {
-        var message = run.path("message").asText();
-        if (ReleasedTexts.saysTaskBudgetIsSpent(message)) {
+        var budget = run.path("spentBudget").asText(ReleasedStatus.spentBudget(run.path("message").asText()));
+        if (budget.equals("TaskCost") || budget.equals("TaskTokens")) {
             ((ObjectNode) run).put("message",
                     "the budget of the table is spent; to raise it, run 'swarm task retry "
-                            + (message.contains("--max-cost") ? "--max-cost DOLLARS" : "--tokens N") + " TASK'");
+                            + (budget.equals("TaskCost") ? "--max-cost DOLLARS" : "--tokens N") + " TASK'");
         }
     }
 }

@@ -91,8 +91,10 @@ public record SwarmTaskStatus(
         @JsonPropertyDescription("Of a vote on patches: whether the patch that has won is proven.") //
         @Nullable ProofStatus proof,
         @JsonPropertyDescription("Stable codes for what the message and the warnings say: AgentsBusy, WaitingForService,"
-                + " KeyRefused, CheckLacksDependency, CheckLacksNetwork or PullRequestConflicts. A later release may add others.") //
-        List<String> codes) {
+                + " KeyRefused, CheckLacksDependency, CheckLacksNetwork, BudgetSpent or PullRequestConflicts. A later release may add others.") //
+        List<String> codes,
+        @JsonPropertyDescription("Of a task with items that has ended: how many items it has, how many have failed, and how many are to check.") //
+        @Nullable ItemsStatus items) {
 
     public SwarmTaskStatus {
         assignedAgents = Absent.list(assignedAgents);

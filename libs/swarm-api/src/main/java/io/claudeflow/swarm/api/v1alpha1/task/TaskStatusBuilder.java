@@ -45,6 +45,7 @@ public final class TaskStatusBuilder {
     private Map<String, String> corrections = Map.of();
     private @Nullable ReuseStatus reuse;
     private @Nullable ProofStatus proof;
+    private @Nullable ItemsStatus items;
     private List<String> codes = List.of();
     private @Nullable PullRequestStatus pullRequest;
     private @Nullable RepositoriesStatus repositories;
@@ -86,6 +87,7 @@ public final class TaskStatusBuilder {
         corrections = from.corrections();
         reuse = from.reuse();
         proof = from.proof();
+        items = from.items();
         codes = from.codes();
         pullRequest = from.pullRequest();
         repositories = from.repositories();
@@ -252,6 +254,11 @@ public final class TaskStatusBuilder {
         return this;
     }
 
+    public TaskStatusBuilder items(@Nullable ItemsStatus value) {
+        items = value;
+        return this;
+    }
+
     public TaskStatusBuilder codes(List<String> value) {
         codes = value;
         return this;
@@ -283,6 +290,6 @@ public final class TaskStatusBuilder {
                 message, exitCode, result, resultTruncated, startedAt, finishedAt, duration, resumeCount,
                 checkpoint, lostWork, decisionId, decision, strategy, traceId, jobName, subtasks, conditions,
                 usage, rerun, schedule, ledgerUid, warnings, data, corrections, reuse, decidedApprovals,
-                pullRequest, repositories, proof, codes);
+                pullRequest, repositories, proof, codes, items);
     }
 }
