@@ -22,11 +22,6 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>task-json</artifactId><scope>test</scope></dependency>
-    <!-- ModelCallTest also calls the gateway through the neural service, as older agents do. -->
-    <dependency>
-      <groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId><scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>test</scope></dependency>

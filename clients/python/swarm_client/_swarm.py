@@ -2,7 +2,7 @@ import json
 import uuid
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from pathlib import Path
-from typing import Any, Protocol, TypeVar, overload
+from typing import Any, Protocol, Self, TypeVar, overload
 
 from . import _combine, _extract, _files, _fix, _inputs, _items
 from ._command import Command, Progress, Sizes, Texts, models, show_line
@@ -48,7 +48,7 @@ class Swarm:
         self.memory = Memory(self._connection)
         self.findings = Findings(self._connection)
 
-    def __enter__(self) -> "Swarm":
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:

@@ -6,13 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.metrics.FamilyTable;
-import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
-import io.claudeflow.swarm.neural.adapter.http.GatewayForwarder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -196,27 +194,6 @@ class ModelCallTest {
         assertEquals(ANSWER, call.join().body());
         assertEquals(1, gateway.recorded.size());
         stopped.await();
-    }
-
-    @Test
-    void theNeuralServicePassesOnTheCallsOfOlderAgents() {
-        var neural = "http://127.0.0.1:" + gateway.vertx.createHttpServer()
-                .requestHandler(new GatewayForwarder(gateway.vertx, gateway.url, Certificates.NONE))
-                .listen(0, "127.0.0.1")
-                .await()
-                .actualPort();
-        gateway.answer(200, ANSWER);
-        assertEquals(ANSWER, gateway.post(neural, "/chat/completions", "{}").join().body());
-
-        var held = gateway.hold();
-        var streamed = gateway.post(neural, "/chat/completions", "{}");
-        held.join().setChunked(true).putHeader("Content-Type", "text/event-stream").end("data: [DONE]\n\n").await();
-        assertEquals("data: [DONE]\n\n", streamed.join().body());
-
-        gateway.service.shutdown(Duration.ZERO).await();
-        Awaitility.await()
-                .ignoreExceptions()
-                .until(() -> gateway.post(neural, "/chat/completions", "{}").join().statusCode() == 503);
     }
 
     @Test

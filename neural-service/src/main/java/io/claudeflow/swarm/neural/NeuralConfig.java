@@ -10,7 +10,6 @@ import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.kit.transfer.S3Storage;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
-import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import io.claudeflow.swarm.neural.adapter.download.ModelHub;
 import io.claudeflow.swarm.neural.replication.Replicas;
@@ -25,11 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param data the volume
  * @param syncInterval zero: never
  * @param storage null: {@code s3://} paths name files on the volume
- * @param gatewayUrl empty: the swarm has no language model
  */
 record NeuralConfig(String cluster, String clusterUid, String host, int monitoringPort, Path data, String acceleration,
         boolean training, int ordinal, Duration syncInterval, @Nullable S3Storage storage, Certificates certificates,
-        Tracer tracer, TimeoutScale timeoutScale, String gatewayUrl, Outbound outbound, ModelHub hub) {
+        Tracer tracer, TimeoutScale timeoutScale, Outbound outbound, ModelHub hub) {
     /** Throws ConfigException, which names every problem at once. */
     static NeuralConfig from(Environment environment) {
         var settings = Settings.of(environment.variables(), NeuralVariables.PREFIX);
@@ -43,7 +41,6 @@ record NeuralConfig(String cluster, String clusterUid, String host, int monitori
                 S3Storage.from(settings, environment, NeuralVariables.PREFIX, "spec.neural.storage"),
                 Certificates.from(settings, environment),
                 OtlpTracer.from(settings, "swarm-neural"), TimeoutScale.from(settings),
-                settings.text(LlmVariables.GATEWAY_URL, ""),
                 Outbound.from(settings, environment), ModelHub.from(settings));
         settings.check();
         return config;

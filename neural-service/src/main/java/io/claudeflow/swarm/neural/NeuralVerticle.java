@@ -30,7 +30,6 @@ import io.claudeflow.swarm.neural.adapter.download.ModelDownloader;
 import io.claudeflow.swarm.neural.adapter.grpc.GrpcApiServer;
 import io.claudeflow.swarm.neural.adapter.http.AnalysisRoutes;
 import io.claudeflow.swarm.neural.adapter.http.BrowserRoutes;
-import io.claudeflow.swarm.neural.adapter.http.GatewayForwarder;
 import io.claudeflow.swarm.neural.adapter.http.HttpApiServer;
 import io.claudeflow.swarm.neural.adapter.http.InferenceRoutes;
 import io.claudeflow.swarm.neural.adapter.http.ModelRoutes;
@@ -131,11 +130,7 @@ public final class NeuralVerticle extends ServiceVerticle {
         routes.putAll(new SyncRoutes(config.syncInterval().isPositive(), models, samples, replicas, rounds, workers)
                 .routes());
         routes.putAll(config.browser() ? new BrowserRoutes(models, store, workers).routes() : Map.of());
-        var gateway = config.gatewayUrl().isEmpty()
-                ? null
-                : new GatewayForwarder(vertx, config.gatewayUrl(), config.certificates());
-        var http = new HttpApiServer(vertx, routes, new GrpcApiServer(vertx, commands, models, callers, calls), gateway,
-                callers,
+        var http = new HttpApiServer(vertx, routes, new GrpcApiServer(vertx, commands, models, callers, calls), callers,
                 workers, calls, config.tracer());
 
         var draining = new Draining(vertx, config.host());

@@ -129,10 +129,6 @@ final class Cli {
 
     private static String option(ParseResult typed, String name) {
         var option = typed.matchedOption(name);
-        if (option == null && name.equals("--swarm")) {
-            var old = typed.matchedOption("--name");
-            option = old != null && old.hidden() ? old : null;
-        }
         return option == null ? "" : " " + name + " " + Phrases.quoted(option.originalStringValues().getLast());
     }
 

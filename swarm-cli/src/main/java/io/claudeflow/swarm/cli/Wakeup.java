@@ -42,9 +42,7 @@ final class Wakeup {
 
     /** The directory of the local swarm that the options select; empty for any other cluster. */
     static Optional<DataDirectory> localData(ParseResult typed, CommandContext context) {
-        var alias = typed.matchedOption("--name");
-        String name = typed.matchedOptionValue("--swarm",
-                alias != null && alias.hidden() ? alias.originalStringValues().getLast() : null);
+        String name = typed.matchedOptionValue("--swarm", null);
         return KubeTarget.localData(context, typed.matchedOptionValue("--kubeconfig", null), name,
                 typed.matchedOptionValue("--data-dir", null));
     }

@@ -46,7 +46,7 @@ class CliTest {
         fails(2, "swarm: Invalid value for option '--timeout': '5x' is not allowed: a duration is a number and a unit of ms, "
                 + "s, m, h or d, for example 30s; see: swarm delete --help", "delete", "swc/x", "--timeout", "5x");
         fails(2, "swarm: --swarm 'No!' is not allowed: use at most 40 lower-case letters, digits and hyphens, for example "
-                + "'local'", "get", "swc", "--name", "No!");
+                + "'local'", "get", "swc", "--swarm", "No!");
         fails(2, "swarm: name exactly one object, for example swarmcluster/research-swarm", "scale", "swc",
                 "--replicas=2");
         fails(2, "swarm: --kubeconfig names " + folder.resolve("none")
@@ -96,7 +96,7 @@ class CliTest {
         var sentence = "swarm: no local swarm runs in " + folder.resolve(".local/state/swarm/");
         fails(3, sentence + "/local; start it with: swarm up", "get", "swc");
         fails(3, sentence + "/local; start it with: swarm up", "status");
-        fails(3, sentence + "/other; start it with: swarm up --swarm other", "status", "--name", "other");
+        fails(3, sentence + "/other; start it with: swarm up --swarm other", "status", "--swarm", "other");
         fails(3, "swarm: no local swarm runs in " + folder.resolve("d") + "; start it with: swarm up --data-dir d",
                 "status",
                 "--data-dir", "d");

@@ -20,21 +20,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Every address of a page leads somewhere: those in other pages, in today's messages, and in the messages of earlier releases. */
+/** Every address of a page leads somewhere: those in other pages, and those in the product's messages. */
 class ManualTest {
     private static final Path ROOT = Path.of(System.getProperty("repository.root")).toAbsolutePath().normalize();
     private static final Path DOCS = ROOT.resolve("docs");
     private static final Path INDEX = DOCS.resolve("README.md");
-
-    /** The pages that the messages, API descriptions, manifests and Python client of releases up to 0.5.0 name. */
-    private static final List<String> RELEASED_PAGES = List.of("alerts.md", "checks.md", "gitops.md", "memory.md",
-            "observability.md", "python.md", "sandbox.md", "scaling.md", "sources.md", "your-files.md");
-    /** The anchors in the {@code runbook_url} of their alerts. */
-    private static final List<String> RELEASED_ALERTS = List.of("swarmagentsdisconnected", "swarmbackupoverdue",
-            "swarmcertificateexpires", "swarmfull", "swarmlosestasks", "swarmlosestasksfast", "swarmmemoryerrors",
-            "swarmmemoryfull", "swarmmemorynearlyfull", "swarmmemorywatchlag", "swarmnearlyfull", "swarmquorumatrisk",
-            "swarmscriptsfail", "swarmservicedown", "swarmslowcommits", "swarmwithoutleader",
-            "swarmworkwaitsfornobody", "your-own-rules");
 
     private static final Set<String> NOT_OURS = Set.of("target", "build", "node_modules", "__pycache__");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
@@ -118,31 +108,9 @@ class ManualTest {
         var listed = links(INDEX).stream().map(Address::file).toList();
         var records = DOCS.resolve("internals/adr");
         assertEquals(List.of(),
-                pages().filter(page -> page.startsWith(DOCS) && !DOCS.equals(page.getParent()))
+                pages().filter(page -> page.startsWith(DOCS) && !page.equals(INDEX))
                         .filter(page -> !listed.contains(page.startsWith(records) ? records : page))
                         .toList());
-    }
-
-    @Test
-    void releasedAddressesForwardToTheNewPages() {
-        assertEquals(RELEASED_PAGES,
-                pages().filter(page -> DOCS.equals(page.getParent()) && !page.equals(INDEX))
-                        .map(page -> page.getFileName().toString())
-                        .sorted()
-                        .toList(),
-                "only forwarding pages belong directly into docs/");
-        assertEquals(List.of(), RELEASED_PAGES.stream().filter(page -> links(DOCS.resolve(page)).isEmpty()).toList());
-    }
-
-    /** A runbook URL that a user has set to the old page also gets the anchors of later alerts. */
-    @Test
-    void theOldPageOfAlertsForwardsEveryAlert() {
-        var old = DOCS.resolve("alerts.md");
-        var current = DOCS.resolve("operating/alerts.md");
-        var alerts = Stream.concat(RELEASED_ALERTS.stream(), anchors(current).stream().skip(1)).distinct();
-        assertEquals(List.of(), alerts
-                .filter(alert -> !anchors(old).contains(alert) || !links(old).contains(new Address(current, alert)))
-                .toList());
     }
 
     private static boolean isPage(Path file) {

@@ -16,12 +16,6 @@ public final class SwarmOptions {
     @Nullable
     Path dataDirectory;
 
-    /** Alias of {@code --swarm}, except in {@code task submit}, where {@code --name} names the task. */
-    @Option(names = "--name", hidden = true)
-    void name(String value) {
-        name = value;
-    }
-
     public DataDirectory data(CommandContext context) {
         return DataDirectory.of(context, name, dataDirectory);
     }

@@ -16,7 +16,6 @@ import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.replica.Draining;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.Tracer;
-import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.claudeflow.swarm.neural.adapter.Calls;
@@ -36,9 +35,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Authenticates and routes requests, and hands over the calls of gRPC and those for the model gateway, which use the same port. */
+/** Authenticates and routes requests, and hands over the calls of gRPC, which use the same port. */
 public final class HttpApiServer {
 
     private static final long ALL_BODIES = 2L * InferenceProtocol.MAX_INFERENCE_BYTES;
@@ -48,17 +46,14 @@ public final class HttpApiServer {
     private final Vertx vertx;
     private final Router router;
     private final Handler<HttpServerRequest> grpc;
-    private final @Nullable Handler<HttpServerRequest> gateway;
     private final TokenHandler<Caller> token;
     private final WorkerPool workers;
     private final Calls calls;
 
     public HttpApiServer(Vertx vertx, Map<String, Endpoint> endpoints, Handler<HttpServerRequest> grpc,
-            @Nullable Handler<HttpServerRequest> gateway, CallerAuthenticator callers, WorkerPool workers, Calls calls,
-            Tracer tracer) {
+            CallerAuthenticator callers, WorkerPool workers, Calls calls, Tracer tracer) {
         this.vertx = vertx;
         this.grpc = grpc;
-        this.gateway = gateway;
         this.workers = workers;
         this.calls = calls;
         token = TokenHandler.of(callers::of);
@@ -83,9 +78,7 @@ public final class HttpApiServer {
 
     public Future<HttpServer> listen(String pod, int port, Certificates certificates, Draining draining) {
         var options = new HttpServerOptions().setHandle100ContinueAutomatically(true)
-                .setIdleTimeout(
-                        (int) (gateway == null ? Deadline.MAX_TIMEOUT.plusMinutes(1) : GatewayProtocol.IDLE_TIMEOUT)
-                                .toSeconds());
+                .setIdleTimeout((int) Deadline.MAX_TIMEOUT.plusMinutes(1).toSeconds());
         var server = draining.serve(vertx.createHttpServer(certificates.shownOn(options)), this::handle);
         return Servers.listen(server, ServerAddress.of(pod), port, "the API");
     }
@@ -93,8 +86,6 @@ public final class HttpApiServer {
     private void handle(HttpServerRequest request) {
         if (String.valueOf(request.getHeader(HttpReply.CONTENT_TYPE)).startsWith("application/grpc")) {
             grpc.handle(request);
-        } else if (gateway != null && String.valueOf(request.path()).startsWith(GatewayProtocol.PREFIX + "/")) {
-            gateway.handle(request);
         } else {
             router.handle(request);
         }

@@ -68,8 +68,7 @@ final class NetworkObjects {
         }
         if (cluster.getSpec().usesLlm() || observed.modelGateway() != null) {
             bus(Labels.MODEL_GATEWAY);
-            // The neural service passes on the calls of older agents.
-            open(Labels.MODEL_GATEWAY, MeshPorts.MODEL_GATEWAY, Labels.AGENT, Labels.JOB, Labels.NEURAL);
+            open(Labels.MODEL_GATEWAY, MeshPorts.MODEL_GATEWAY, Labels.AGENT, Labels.JOB);
             components.add(Labels.MODEL_GATEWAY);
         }
         if (AutoscalingSpec.served(cluster.getSpec().autoscaling()) || observed.autoscaler() != null) {
@@ -83,8 +82,7 @@ final class NetworkObjects {
         }
         metrics(components);
         if (new LanguageModels(cluster.getSpec()).local().isPresent() || observed.llm() != null) {
-            // Until it is replaced, the neural service of release 0.1.0 is a gateway too.
-            open(Labels.LLM, MeshPorts.LLM, Labels.MODEL_GATEWAY, Labels.NEURAL);
+            open(Labels.LLM, MeshPorts.LLM, Labels.MODEL_GATEWAY);
             components.add(Labels.LLM);
         }
         proxy.ifPresent(mesh -> serviceMesh(mesh, components));

@@ -4,7 +4,6 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
-import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
@@ -42,17 +41,16 @@ final class NeuralObjects {
                 ? List.of()
                 : List.of(
                         ClusterObjects.service(cluster, names.neural(), Labels.NEURAL, "http", MeshPorts.NEURAL, false),
-                        statefulSet(wanted ? Objects.requireNonNullElse(spec.replicas(), 1) : 0,
-                                observed.certificate() != null));
+                        statefulSet(wanted ? Objects.requireNonNullElse(spec.replicas(), 1) : 0));
     }
 
-    private HasMetadata statefulSet(int replicas, boolean secured) {
-        var pods = ClusterObjects.podTemplate(Labels.member(names.cluster(), Labels.NEURAL), pod(secured));
+    private HasMetadata statefulSet(int replicas) {
+        var pods = ClusterObjects.podTemplate(Labels.member(names.cluster(), Labels.NEURAL), pod());
         return ClusterObjects.statefulSet(cluster, names.neural(), Labels.NEURAL, names.neural(), replicas, pods,
                 List.of(ClusterObjects.claim(cluster, Labels.NEURAL, VOLUME)));
     }
 
-    private PodSpec pod(boolean secured) {
+    private PodSpec pod() {
         var container = PodParts.httpService(Labels.NEURAL, MeshPorts.NEURAL)
                 .withImage(images.neural())
                 .withImagePullPolicy(images.pullPolicy())
@@ -74,10 +72,6 @@ final class NeuralObjects {
         }
         if (spec.storage() != null) {
             S3Access.add(spec.storage(), NeuralVariables.PREFIX, pod, container);
-        }
-        if (cluster.getSpec().usesLlm()) {
-            container.addToEnv(PodParts.env(LlmVariables.GATEWAY_URL,
-                    (secured ? "https://" : "http://") + names.modelGatewayApi()));
         }
         return pod.withContainers(container.build()).build();
     }
