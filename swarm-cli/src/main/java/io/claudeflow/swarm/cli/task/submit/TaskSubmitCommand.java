@@ -3,16 +3,21 @@ package io.claudeflow.swarm.cli.task.submit;
 import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import io.claudeflow.swarm.cli.options.DurationConverter;
+import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.target.KubeTarget;
+import io.claudeflow.swarm.client.target.RunRecord;
 import io.claudeflow.swarm.client.task.TaskDraft;
 import io.claudeflow.swarm.jobs.submit.ScriptFile;
 import io.claudeflow.swarm.jobs.submit.Submission;
 import io.claudeflow.swarm.jobs.submit.TaskRequest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,7 +46,7 @@ import picocli.CommandLine.Spec;
 public final class TaskSubmitCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
-    private SubmitOptions where = new SubmitOptions();
+    private NamespaceOptions where = new NamespaceOptions();
     @Parameters(arity = "0..*", paramLabel = "SCRIPT-FILE or COMMAND", description = "A script file (- for standard input), or -- followed by a command and its arguments, which runs where the swarm "
             + "was started, or among its inputs.")
     private List<String> words = List.of();
@@ -72,12 +77,12 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         }
         var task = request.build();
         var submission = new Submission(task, context);
-        var target = where.target(context);
+        var target = where.server.target(context);
         try (var api = KubeApi.open(target)) {
             var submitted = submission.submit(target, api, where.of(api));
             options.warnOfUnreadInput(context.terminal());
             if (runsInStartFolder(task) && !Boolean.TRUE.equals(request.sandbox)) {
-                where.startDirectory(context)
+                startDirectory(target)
                         .filter(start -> !start.equals(context.directory()))
                         .ifPresent(start -> context.terminal()
                                 .say("swarm: the command runs in " + start
@@ -118,5 +123,14 @@ public final class TaskSubmitCommand implements Callable<Integer> {
             var name = given.split("=", 2)[0];
             require(names.add(name), "--param " + name + " is given twice; say it once");
         }
+    }
+
+    /** Returns the folder in which the swarm was started, if it is a local one. */
+    private static Optional<Path> startDirectory(KubeTarget target) {
+        return target.localSwarm()
+                .flatMap(data -> RunRecord.running(data.runRecord()))
+                .map(RunRecord::directory)
+                .filter(directory -> !directory.isEmpty())
+                .map(Path::of);
     }
 }
