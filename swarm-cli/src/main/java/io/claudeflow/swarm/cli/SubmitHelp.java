@@ -45,6 +45,15 @@ final class SubmitHelp {
 
     static CommandLine of(Object command) {
         var line = new CommandLine(command);
+        // Unlike a job, this command connects no model.
+        var model = line.getCommandSpec().findOption("--model");
+        line.getCommandSpec()
+                .remove(model)
+                .addOption(model.toBuilder()
+                        .paramLabel("NAME")
+                        .description(
+                                "One of the swarm's models. May be repeated, the cheapest first, for candidates that take turns; other steps use the last. Default: the swarm's.")
+                        .build());
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING);
         line.getHelpSectionMap()
                 .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST,

@@ -3,8 +3,18 @@ package io.claudeflow.swarm.e2e;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.call;
 import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.client.caller.Caller;
+import io.claudeflow.swarm.client.caller.Listener;
+import io.claudeflow.swarm.client.target.SwarmSelection;
+import io.claudeflow.swarm.jobs.fix.FixJob;
+import io.claudeflow.swarm.jobs.fix.FixOutcome;
+import io.claudeflow.swarm.jobs.fix.FixPatch;
+import io.claudeflow.swarm.jobs.fix.FixRequest;
+import io.claudeflow.swarm.jobs.run.JobRunner;
+import io.claudeflow.swarm.jobs.run.SwarmSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -75,6 +86,38 @@ class UserFilesIT {
     class Fixes extends FixScenarios {
         Fixes() {
             super(files);
+        }
+
+        @Test
+        void aProgramGetsAndAppliesAPatchThroughTheLibraryAlone() throws Exception {
+            var messages = new CopyOnWriteArrayList<String>();
+            var caller = Caller.of(new Listener() {
+                @Override
+                public void say(String message) {
+                    messages.add(message);
+                }
+
+                @Override
+                public void warn(String warning) {
+                    messages.add(warning);
+                }
+            }, Map.of("HOME", files.folder().resolveSibling("no-home").toString()), files.folder());
+            var request = new FixRequest.Builder();
+            request.check = "grep -q right f";
+            request.candidates = 1;
+            var source = SwarmSource.running(new SwarmSelection(swarm.kubeconfig(), null, null, "files", null));
+
+            try (var runner = new JobRunner(caller, source)) {
+                var outcome = FixJob.of(request.build(), caller).run(runner, Duration.ofMinutes(3));
+                try (var patch = FixPatch.download(assertInstanceOf(FixOutcome.Patch.class, outcome))) {
+                    assertEquals(List.of("f"), patch.files());
+                    assertEquals("wrong", terminal.value("cat f"));
+                    patch.apply(caller.listener());
+                }
+            }
+
+            assertEquals("right", terminal.value("cat f"));
+            assertTrue(messages.stream().anyMatch(message -> message.startsWith("Proven:")), messages::toString);
         }
 
         @Tag("thorough")

@@ -23,8 +23,9 @@ final class TaskOptions {
     @Mixin
     private RepositoryOptions repositories = new RepositoryOptions();
 
-    @Option(names = "--model", paramLabel = "NAME", description = "One of the swarm's models. May be repeated, the cheapest first, for candidates that take turns; other steps use the last. Default: the swarm's.")
     private List<String> names = List.of();
+    @Mixin
+    private ModelNameOption models = new ModelNameOption(all -> names = all);
     @Option(names = "--tool", paramLabel = "NAME", description = "A tool that the model may use, such as shell, files or memory; may be repeated.")
     private List<String> tools = List.of();
     @Option(names = "--approve", paramLabel = "TOOL", description = "Each call of this tool waits for 'swarm task approve'; may be repeated.")
