@@ -36,6 +36,7 @@ metadata:
   annotations:
     swarm.claudeflow.io/task-name: "executor-defaults"
     swarm.claudeflow.io/step-path: ""
+    swarm.claudeflow.io/release: "0.6.0"
     swarm.claudeflow.io/attempt: "2"
   labels:
     app.kubernetes.io/name: "swarm-job"
@@ -62,6 +63,7 @@ spec:
       annotations:
         swarm.claudeflow.io/task-name: "executor-defaults"
         swarm.claudeflow.io/step-path: ""
+        swarm.claudeflow.io/release: "0.6.0"
         swarm.claudeflow.io/attempt: "2"
       labels:
         app.kubernetes.io/name: "swarm-job"

@@ -73,7 +73,7 @@ public final class HivemindVerticle extends ServiceVerticle {
         var listening = new AwakeClock(System::nanoTime, System::currentTimeMillis);
         var coordinator = new Coordinator(new LeaderDependencies(
                 new LeaderConfig(uid, config.cluster(), config.ordinal(), config.lease(), config.heap(),
-                        config.capabilities()),
+                        config.capabilities(), LeaderConfig.RECONNECT_TIME),
                 raft,
                 transport,
                 clientTransport, new JwtVerifier(InstantSource.system()), new CelConditions(vertx),

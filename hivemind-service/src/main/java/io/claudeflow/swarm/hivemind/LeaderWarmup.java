@@ -61,7 +61,7 @@ final class LeaderWarmup {
         var state = new SwarmState(NAME, 1, 1, 0, List.of(0), NAME, 0, Map.of(NAME, 1), 0, 0, SwarmState.Drain.NONE,
                 List.of(), 1, 1);
         travel(state, SwarmState.class);
-        travel(new HivemindReply.Presence(state, Set.of(NAME)), HivemindReply.class);
+        travel(new HivemindReply.Presence(state, Set.of(NAME), Set.of()), HivemindReply.class);
     }
 
     private static TaskState task() {

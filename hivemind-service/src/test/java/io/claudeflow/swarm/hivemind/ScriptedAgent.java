@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind;
 
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.agent.v1.Accept;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrames;
@@ -87,7 +88,7 @@ final class ScriptedAgent {
             }).onFailure(_ -> again(call));
             stream = call;
             say(AgentFrame.newBuilder()
-                    .setRegister(Register.newBuilder()
+                    .setRegister(Register.newBuilder().setVersion(Release.VERSION)
                             .setToken(token)
                             .setSession(session)
                             .addAllRunning(running.keySet()))

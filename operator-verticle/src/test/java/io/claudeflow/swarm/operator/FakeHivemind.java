@@ -206,7 +206,7 @@ final class FakeHivemind {
         }
         return switch (request.command()) {
             case HivemindCommand.ReadPresence _ ->
-                Future.succeededFuture(new HivemindReply.Presence(state(), connected));
+                Future.succeededFuture(new HivemindReply.Presence(state(), connected, Set.of()));
             case HivemindCommand.TailTasks tail -> tail(tail);
             case HivemindCommand.ReadPlacement(var uid) -> Future.succeededFuture(new HivemindReply.Placement(
                     new TaskPlacement(uid, TaskPhase.PENDING, List.of(), List.of(new TaskPlacement.WaitingPart(null,

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.benchmarks.ledger;
 
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrames;
 import io.claudeflow.swarm.mesh.agent.v1.AgentGatewayGrpcClient;
@@ -54,7 +55,7 @@ final class AgentLink {
                 response.errorHandler(_ -> over(call));
             }).onFailure(_ -> over(call));
             say(AgentFrame.newBuilder()
-                    .setRegister(Register.newBuilder().setToken(token).setSession(session))
+                    .setRegister(Register.newBuilder().setVersion(Release.VERSION).setToken(token).setSession(session))
                     .build());
         }).onFailure(_ -> vertx.setTimer(RETRY_DELAY_MILLIS, _ -> connect()));
     }

@@ -28,6 +28,8 @@ public final class Coordinator implements LedgerLog.Listener {
     private final Consumer<Throwable> fatal;
     private Role role = new Follower(-1);
     private volatile boolean ready;
+    /** The end of {@code LeaderConfig.reconnectTime}, which begins when this process first knows a leader; null before that. */
+    private @Nullable Long reconnectDeadline;
 
     /** Names the leader; -1: unknown. */
     private record Follower(int leader) implements Role {
@@ -55,7 +57,7 @@ public final class Coordinator implements LedgerLog.Listener {
 
     @Override
     public void leading(long term, LedgerView view) {
-        var leadership = new Leadership(needs, view, term);
+        var leadership = new Leadership(needs, view, term, startReconnectTime());
         become(leadership);
         ready = true;
         LOG.atInfo()
@@ -106,8 +108,19 @@ public final class Coordinator implements LedgerLog.Listener {
     private void follow(int leader, long term) {
         become(new Follower(leader));
         ready = leader >= 0;
+        if (ready) {
+            startReconnectTime();
+        }
         needs.agentTransport().leader(leader, term, null);
         needs.clientTransport().leader(leader, null);
+    }
+
+    /** Starts the time for reconnecting, unless it has started already, and returns its end. */
+    private long startReconnectTime() {
+        if (reconnectDeadline == null) {
+            reconnectDeadline = needs.millis().getAsLong() + needs.config().reconnectTime().toMillis();
+        }
+        return reconnectDeadline;
     }
 
     private void become(Role next) {

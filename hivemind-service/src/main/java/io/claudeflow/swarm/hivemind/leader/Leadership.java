@@ -92,7 +92,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     private final ConversationRules conversationRules;
     private final ModelJudges judges;
 
-    Leadership(LeaderDependencies needs, LedgerView view, long term) {
+    Leadership(LeaderDependencies needs, LedgerView view, long term, long reconnectDeadline) {
         this.needs = needs;
         this.view = view;
         this.term = term;
@@ -103,7 +103,7 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         long now = now();
         log = new TermProposer(ledger, meters);
         var admission = new Admission(view, ledger::volume, config.heap());
-        sessions = new ConnectedAgents(now, transport);
+        sessions = new ConnectedAgents(now, reconnectDeadline, transport);
         stepsByAgent = new StepsByAgent(view);
         taskChanges = new TaskChangeFeed(view);
         subtasks = new SubtaskConditions(log, needs.conditions(), needs.answers(), needs.memory());

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes the state of the swarm: at once when members of the bus must act on a change, and else every second. */
@@ -71,7 +72,12 @@ final class StatePublisher {
     }
 
     HivemindReply presence() {
-        return new HivemindReply.Presence(state(), sessions.agents());
+        var byOtherRelease = sessions.agents()
+                .stream()
+                .collect(Collectors.partitioningBy(uid -> Objects.requireNonNull(sessions.of(uid)).otherRelease,
+                        Collectors.toSet()));
+        return new HivemindReply.Presence(state(), Objects.requireNonNull(byOtherRelease.get(false)),
+                Objects.requireNonNull(byOtherRelease.get(true)));
     }
 
     private SwarmState state() {

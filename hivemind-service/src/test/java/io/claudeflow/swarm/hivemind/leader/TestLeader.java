@@ -23,6 +23,7 @@ import io.claudeflow.swarm.hivemind.port.SessionId;
 import io.claudeflow.swarm.hivemind.port.VolumeBudget;
 import io.claudeflow.swarm.hivemind.sim.TestClientTransport;
 import io.claudeflow.swarm.kit.capacity.PodHeap;
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Register;
@@ -59,7 +60,8 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
     public final Coordinator leader = new Coordinator(new LeaderDependencies(
             new LeaderConfig("uid", "c", 0, new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(1)),
                     new PodHeap(4L << 30, false),
-                    new TemplateCapabilities(Map.of("coder", List.of("git"), "tester", List.of("git", "browser")))),
+                    new TemplateCapabilities(Map.of("coder", List.of("git"), "tester", List.of("git", "browser"))),
+                    reconnectTime()),
             this, this,
             clients,
             (token, _) -> new Verification.Agent(token, token, Instant.MAX.minusSeconds(100)),
@@ -70,6 +72,8 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
     protected @Nullable AgentSessions registered;
     /** The feature level that each replica can read. */
     protected final Map<Integer, Integer> levels = new HashMap<>();
+    /** The release of the agents that register next. */
+    protected String release = Release.VERSION;
     protected RaftGroup group = new UnchangingGroup();
     /** The interval at which the leader wants to be called, in milliseconds. */
     protected long pace;
@@ -108,6 +112,11 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
         next.promise().complete(applied.results().getFirst());
     }
 
+    /** Tests of lost agents do not wait for agents that have never connected. */
+    protected Duration reconnectTime() {
+        return Duration.ZERO;
+    }
+
     protected SessionId register(String process, io.claudeflow.swarm.mesh.agent.v1.Step... running) {
         return register(Register.newBuilder().setSession(process).addAllRunning(List.of(running)));
     }
@@ -130,7 +139,7 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
     protected SessionId register(String uid, Register.Builder register) {
         var id = new SessionId(0, ++connections);
         sessions().opened(id);
-        sessions().frames(id, List.of(AgentFrame.newBuilder().setRegister(register.setToken("pod-" + uid)).build()));
+        sessions().frames(id, List.of(AgentFrame.newBuilder().setRegister(register.setToken("pod-" + uid).setVersion(release)).build()));
         return id;
     }
 

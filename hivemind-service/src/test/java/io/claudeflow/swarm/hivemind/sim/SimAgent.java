@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.sim;
 
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Heartbeat;
@@ -242,7 +243,7 @@ final class SimAgent {
             connection.client.onClosed(() -> owner.lost(this));
             connection.client.send(() -> stream = replica.gateway().accept(connection.server, this));
             transmit(AgentFrame.newBuilder()
-                    .setRegister(Register.newBuilder()
+                    .setRegister(Register.newBuilder().setVersion(Release.VERSION)
                             .setToken(owner.token)
                             .setSession(owner.session)
                             .setStream(++owner.streams)

@@ -3,7 +3,6 @@ package io.claudeflow.swarm.operator.cluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.cluster.resources.AccessObjects;
-import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ManualScaling;
 import io.claudeflow.swarm.operator.cluster.resources.MemoryKeys;
 import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
@@ -60,7 +59,7 @@ final class ResourceApplier {
     }
 
     /** Applies all objects; false when the namespace is terminating. */
-    boolean applyAll(ClusterObjects objects) {
+    boolean applyAll(List<HasMetadata> mesh, List<HasMetadata> wantedAgents) {
         var names = new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
         var first = new ArrayList<Callable<Boolean>>();
         first.add(() -> secret(RandomSecret.peer(names)));
@@ -70,16 +69,14 @@ final class ResourceApplier {
                 first.add(() -> secret(RandomSecret.memoryKey(names, BackupSettings.of(cluster).enabled())));
             }
         }
-        objects.mesh().stream().filter(object -> !later(object)).forEach(object -> first.add(() -> one(object)));
+        mesh.stream().filter(object -> !later(object)).forEach(object -> first.add(() -> one(object)));
         if (!all(first)) {
             return false;
         }
         return all(Stream.concat(
-                objects.mesh()
-                        .stream()
-                        .filter(ResourceApplier::later)
+                mesh.stream().filter(ResourceApplier::later)
                         .<Callable<Boolean>>map(object -> () -> one(object)),
-                objects.agents().stream().<Callable<Boolean>>map(agent -> () -> agent(agent))).toList());
+                wantedAgents.stream().<Callable<Boolean>>map(agent -> () -> agent(agent))).toList());
     }
 
     /** Desired objects that could not be applied. */

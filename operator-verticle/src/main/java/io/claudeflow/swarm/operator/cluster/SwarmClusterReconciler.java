@@ -16,6 +16,7 @@ import io.claudeflow.swarm.operator.cluster.rollout.OutdatedPods;
 import io.claudeflow.swarm.operator.cluster.status.ApplyFailure;
 import io.claudeflow.swarm.operator.cluster.status.ClusterStatus;
 import io.claudeflow.swarm.operator.cluster.status.DrainProgress;
+import io.claudeflow.swarm.operator.cluster.upgrade.UpgradePlan;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.shared.adapter.kube.DesiredStateCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
@@ -24,13 +25,11 @@ import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReadAfterWriteCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.Scale;
 import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
-import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
-import io.claudeflow.swarm.operator.shared.condition.Conditions;
+import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.pod.PodProblem;
 import io.claudeflow.swarm.operator.shared.retry.RetryDelay;
 import io.claudeflow.swarm.spec.ClusterNames;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -44,6 +43,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -185,7 +185,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             Context<SwarmCluster> context) {
         var observed = observe(cluster, null, cache, context);
         writeStatus(cluster, observed, ClusterObjects.desired(cluster, observed, images, meshOperators),
-                List.of(failure), context);
+                List.of(failure), List.of(), context);
         return UpdateControl.<SwarmCluster>noUpdate().rescheduleAfter(pauses.next(cluster.getMetadata().getUid()));
     }
 
@@ -204,24 +204,28 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             ClusterCaches cache, Context<SwarmCluster> context) {
         var observed = observe(held, certificate, cache, context);
         var objects = ClusterObjects.desired(held, observed, images, meshOperators);
+        var upgrade = UpgradePlan.of(held, objects.mesh(), observed, cache.pods(held), images,
+                () -> Upgrades.fragileTask(held, context.getClient()), clock.instant());
         var applier = new ResourceApplier(held, cache, agents, settled, eventRecorder, context);
-        if (!applier.applyAll(objects)) {
+        if (!applier.applyAll(upgrade.mesh(), objects.agents())) {
             return UpdateControl.noUpdate();
         }
+        var failures = new ArrayList<>(applier.failures());
+        failures.addAll(Upgrades.syncTrialPods(upgrade.trialPods(), cache.pods(held), context.getClient()));
         dismiss(held, objects, applier.agentsMade(), context);
         writeReplicas(held, objects, context);
         var after = observe(held, certificate, cache, context);
         volumes.delete(held, after, context.getClient());
         var pods = cache.pods(held);
         after.statefulSets().forEach(set -> rollouts.advance(held, set, pods, context.getClient()));
-        writeStatus(held, after, objects, applier.failures(), context);
+        writeStatus(held, after, objects, failures, upgrade.condition().stream().toList(), context);
         var uid = held.getMetadata().getUid();
         var control = UpdateControl.<SwarmCluster>noUpdate();
-        if (!applier.failures().isEmpty()) {
+        if (!failures.isEmpty()) {
             return control.rescheduleAfter(pauses.next(uid));
         }
         pauses.end(uid);
-        if (awaitsPods(held, after, cache) || claims.pending(held)) {
+        if (upgrade.condition().isPresent() || awaitsPods(held, after, cache) || claims.pending(held)) {
             return control.rescheduleAfter(polls.next(uid, clock.instant()));
         }
         polls.end(uid);
@@ -273,12 +277,13 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
     }
 
     private void writeStatus(SwarmCluster cluster, ObservedResources observed, ClusterObjects objects,
-            List<ApplyFailure> failures, Context<SwarmCluster> context) {
+            List<ApplyFailure> failures, List<ConditionState> upgrade, Context<SwarmCluster> context) {
         var before = cluster.getStatus() == null ? SwarmClusterStatus.builder().build() : cluster.getStatus();
         var now = ClusterStatus.of(cluster, observed, objects, failures, problems(cluster, observed, context),
-                monitoring.sync(cluster, context.getClient()).stream().toList(), clock.instant());
+                Stream.concat(monitoring.sync(cluster, context.getClient()).stream(), upgrade.stream()).toList(),
+                clock.instant());
         if (!now.equals(ClusterStatus.ownPart(before)) && status.write(cluster, now, context)) {
-            record(cluster, before, now);
+            new ClusterEvents(eventRecorder).record(cluster, before, now);
         }
     }
 
@@ -308,48 +313,6 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
                 || pods.stream().anyMatch(PodProblem::waits);
     }
 
-    private void record(SwarmCluster cluster, SwarmClusterStatus before, SwarmClusterStatus now) {
-        var ready = Conditions.find(now.conditions(), ConditionCatalog.READY).orElseThrow();
-        var was = Conditions.find(before.conditions(), ConditionCatalog.READY).orElse(null);
-        boolean readyBefore = was != null && was.getStatus().equals("True");
-        boolean readyNow = ready.getStatus().equals("True");
-        if (readyNow && !readyBefore) {
-            eventRecorder.normal(cluster, "Ready", ready.getMessage());
-        } else if (readyBefore && !readyNow) {
-            eventRecorder.warning(cluster, ready.getReason(), ready.getMessage());
-        } else if (Conditions.holds(now.conditions(), ConditionCatalog.DEGRADED)
-                && !Conditions.holds(before.conditions(), ConditionCatalog.DEGRADED)) {
-            var degraded = Conditions.find(now.conditions(), ConditionCatalog.DEGRADED).orElseThrow();
-            eventRecorder.warning(cluster, degraded.getReason(), degraded.getMessage());
-        }
-        announceMembers(cluster, before, now);
-        Conditions.find(now.conditions(), ConditionCatalog.KUBERNETES_ACCESS)
-                .filter(access -> !Conditions.holds(before.conditions(), access.getType()))
-                .ifPresent(access -> eventRecorder.warning(cluster, access.getReason(), access.getMessage()));
-        var lacking = now.conditions()
-                .stream()
-                .filter(condition -> condition.getReason()
-                        .equals(
-                                ConditionCatalog.NOT_AVAILABLE)
-                        && Conditions.find(before.conditions(), condition.getType()).isEmpty())
-                .map(Condition::getType)
-                .toList();
-        if (!lacking.isEmpty()) {
-            eventRecorder.warning(cluster, ConditionCatalog.NOT_AVAILABLE,
-                    "This release does not have all that the spec asks for;"
-                            + " see the conditions " + String.join(", ", lacking) + ".");
-        }
-    }
-
-    private void announceMembers(SwarmCluster cluster, SwarmClusterStatus before, SwarmClusterStatus now) {
-        var was = Conditions.find(before.conditions(), ConditionCatalog.MEMBERSHIP_READY).orElse(null);
-        var is = Conditions.find(now.conditions(), ConditionCatalog.MEMBERSHIP_READY).orElse(null);
-        if (was != null && is != null && !is.getStatus().equals("Unknown")
-                && !was.getMessage().equals(is.getMessage())) {
-            eventRecorder.normal(cluster, "MembersChanged", is.getMessage());
-        }
-    }
-
     private UpdateControl<SwarmCluster> drain(SwarmCluster cluster, ObservedResources observed,
             Context<SwarmCluster> context) {
         if (!cluster.hasFinalizer(FINALIZER)) {
@@ -374,7 +337,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             }
             case DrainProgress.Wait wait -> {
                 var objects = ClusterObjects.desired(cluster, observed, images, meshOperators);
-                writeStatus(cluster, observed, objects, List.of(), context);
+                writeStatus(cluster, observed, objects, List.of(), List.of(), context);
                 yield UpdateControl.<SwarmCluster>noUpdate().rescheduleAfter(wait.longest().plus(Duration.ofMillis(1)));
             }
         };

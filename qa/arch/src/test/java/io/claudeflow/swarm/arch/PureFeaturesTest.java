@@ -59,7 +59,7 @@ class PureFeaturesTest {
             new Acting("operator\\..*Reconciler.*", Set.of(Means.KUBERNETES, Means.LOG),
                     "reconcilers carry out what was decided"),
             new Acting(
-                    "operator\\.cluster\\.(ResourceApplier|ClusterCaches|RetiredVolumes|Rollouts|IssuedAuthority|MemorySecrets|RandomSecret|SecretFiles|SwarmCertificates).*",
+                    "operator\\.cluster\\.(ResourceApplier|ClusterCaches|RetiredVolumes|Rollouts|Upgrades|IssuedAuthority|MemorySecrets|RandomSecret|SecretFiles|SwarmCertificates).*",
                     Set.of(Means.KUBERNETES, Means.LOG),
                     "parts of the reconciler: caches, Secrets, rollouts, volumes of removed replicas"),
             new Acting("operator\\.mesh\\.job\\.(JobCaches|TaskJobs|VariableReader).*", Set.of(Means.KUBERNETES),

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -30,6 +31,91 @@ class RealUpgradeIT {
     @AfterEach
     void cleanUp() {
         bash("$KUBECTL delete namespace upgrade").ok();
+    }
+
+    @Test
+    void anUpgradeUnderLoadLosesNothingAndRunsNoScriptTwice() throws IOException {
+        bash("$KUBECTL delete swarmclusters --all --all-namespaces; cd \"$SWARM_TEST_RELEASED\" && " + INSTALL).ok();
+        inNamespace("""
+                set -e
+                kubectl create namespace upgrade
+                kubectl apply -f - <<'END'
+                apiVersion: swarm.claudeflow.io/v1alpha1
+                kind: SwarmCluster
+                metadata: {name: research-swarm}
+                spec:
+                  topology: mesh
+                  replicas: 2
+                  agentTemplate: {maxConcurrentTasks: 4}
+                  hiveMind: {replicas: 3}
+                  neural: {enabled: false}
+                  memory: {size: 64Mi, replication: 1, persistence: true}
+                END
+                """ + READY).ok();
+        try (var load = new UpgradeLoad(RealUpgradeIT::inNamespace, RealCluster.host())) {
+            load.submitLongTasks();
+            await("the Job and both voters").until(load::started, scripts -> scripts.size() == 3);
+            load.startShortTasks();
+            await("some short tasks").until(load::started, scripts -> scripts.size() >= 6);
+
+            bash(INSTALL).ok();
+            await("one new agent, while the old one with the open vote keeps its pod").during(Duration.ofSeconds(5))
+                    .until(RealUpgradeIT::agentStates, List.of("Connected", "OtherRelease")::equals);
+            load.release();
+            await("two new agents").until(RealUpgradeIT::agentStates, List.of("Connected", "Connected")::equals);
+            load.stopShortTasks();
+            await("the end of all tasks").until(
+                    () -> tasks(":status.message").filter(line -> !line.matches("\\S+ (Completed|Failed) .*")).toList(),
+                    List::isEmpty);
+
+            System.out.println("upgrade under load: " + load.tasks.size() + " tasks, longest pause "
+                    + load.longestPause().toSeconds() + " s");
+            assertNothingIsLost(load);
+        }
+        bash(READY).ok();
+    }
+
+    private static void assertNothingIsLost(UpgradeLoad load) {
+        assertEquals(load.tasks.stream().map(name -> name + " Completed done").sorted().toList(),
+                tasks(":status.result").sorted().toList());
+        var started = load.started();
+        assertEquals(started.stream().distinct().toList(), started, "no script has run twice");
+        var vote = inNamespace("kubectl get swarmtask open-vote -o 'jsonpath={.status.decisionId}'").ok().out();
+        RealCluster.swarm("decision", "explain", "-n", "upgrade", vote).ok().inOrder("2 of 2 voters voted");
+        assertEquals(load.entries.stream().sorted().toList(),
+                memory("research-swarm", "list", "load").lines()
+                        .skip(1)
+                        .map(line -> line.substring(0, line.indexOf(' ')))
+                        .sorted()
+                        .toList());
+    }
+
+    private static ConditionFactory await(String what) {
+        return Awaitility.await(what).atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(2));
+    }
+
+    private static Command.Answer inNamespace(String script) {
+        return bash("kubectl() { timeout 120 \"$KUBECTL\" -n upgrade \"$@\"; }\n" + script);
+    }
+
+    /** The name, the phase and one more column of each task. */
+    private static Stream<String> tasks(String column) {
+        return inNamespace("kubectl get swarmtasks --no-headers -o custom-columns=:metadata.name,:status.phase," + column)
+                .ok()
+                .out()
+                .lines()
+                .map(line -> line.strip().replaceAll(" +", " "));
+    }
+
+    /** The reasons of the agents' condition Ready, in alphabetical order. */
+    private static List<String> agentStates() {
+        return inNamespace("kubectl get swarmagents --no-headers"
+                + " -o 'custom-columns=:status.conditions[?(@.type==\"Ready\")].reason'").ok()
+                .out()
+                .lines()
+                .map(String::strip)
+                .sorted()
+                .toList();
     }
 
     @Test
@@ -91,7 +177,6 @@ class RealUpgradeIT {
                 (component, count) -> assertTrue(created.getOrDefault(component, 0L) <= 2 * count, created::toString));
         assertEquals("words=9\n",
                 bash("kubectl -n upgrade get swarmtask word-count -o 'jsonpath={.status.result}{\"\\n\"}'").ok().out());
-        // A retry needs the newest format of the ledger.
         bash("""
                 kubectl -n upgrade create -f - <<<'{"apiVersion": "swarm.claudeflow.io/v1alpha1", "kind": "SwarmTask", "metadata": {"name": "again"}, "spec": {"task": "echo hello"}}'
                 kubectl -n upgrade wait --for=condition=Complete swarmtask/again

@@ -16,6 +16,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
 import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Heartbeat;
 import io.claudeflow.swarm.mesh.agent.v1.Register;
@@ -120,6 +121,7 @@ public final class AgentSessionHandler {
         }
         session.registered = new Registered(agent.uid(), verified.podUid(), register.getSession(),
                 register.getStream(), verified.expires());
+        session.otherRelease = !Release.isCurrent(register.getVersion());
         var before = sessions.connect(agent.uid(), session);
         if (before != null) {
             before.registered = null;
@@ -269,7 +271,8 @@ public final class AgentSessionHandler {
             }
         }
         for (var agentUid : List.copyOf(stepsByAgent.agents())) {
-            if (sessions.silence(agentUid, now) >= config.lease().lostMillis()) {
+            if (sessions.silence(agentUid, now) >= config.lease().lostMillis()
+                    && !sessions.mayStillReconnect(agentUid, now)) {
                 var agent = view.agent(agentUid);
                 LOG.atWarn()
                         .addKeyValue("agent", agent == null ? agentUid : agent.name())
@@ -283,7 +286,7 @@ public final class AgentSessionHandler {
             if (AwaitedVoters.podless(agent)) {
                 voters.release(agent, silence);
             } else if (!agent.lost() && agent.declaration().job() == null && silence >= config.lease().lostMillis()
-                    && !voters.awaits(agent, silence)) {
+                    && !voters.awaits(agent, silence) && !sessions.mayStillReconnect(agent.uid(), now)) {
                 LOG.atInfo().addKeyValue("agent", agent.name()).log("agent is not there; others stand in its place");
                 lose(agent.uid(), now);
             }

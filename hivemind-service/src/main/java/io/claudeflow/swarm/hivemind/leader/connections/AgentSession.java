@@ -15,6 +15,8 @@ public final class AgentSession {
     public Registered registered;
     /** Whether the agent has said that it takes no more steps. */
     public boolean draining;
+    /** Whether the agent is of another release. It would ignore new safeguards, so it finishes its steps and gets no new one. */
+    public boolean otherRelease;
 
     public AgentSession(SessionId id) {
         this.id = id;

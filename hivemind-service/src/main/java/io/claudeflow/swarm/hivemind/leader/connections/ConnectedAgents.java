@@ -18,11 +18,14 @@ public final class ConnectedAgents {
     private final Map<String, Long> heard = new HashMap<>();
     /** Agents that were not heard yet count as heard at the start of the term, so that none is lost within one lease of an election. */
     private final long began;
+    private final long reconnectDeadline;
     private final AgentTransport transport;
     private long presence;
 
-    public ConnectedAgents(long began, AgentTransport transport) {
+    /** @param reconnectDeadline the time until which the leader waits for agents that it has not heard yet */
+    public ConnectedAgents(long began, long reconnectDeadline, AgentTransport transport) {
         this.began = began;
+        this.reconnectDeadline = reconnectDeadline;
         this.transport = transport;
     }
 
@@ -77,6 +80,11 @@ public final class ConnectedAgents {
     /** How long an agent has been silent, in milliseconds. */
     public long silence(String agentUid, long now) {
         return now - heard.getOrDefault(agentUid, began);
+    }
+
+    /** Whether the agent was not heard in this term, and may still be looking for the replicas after their restart. */
+    public boolean mayStillReconnect(String agentUid, long now) {
+        return now < reconnectDeadline && !heard.containsKey(agentUid);
     }
 
     public void forget(String agentUid) {

@@ -21,6 +21,7 @@ import io.claudeflow.swarm.hivemind.scheduler.Scheduler;
 import io.claudeflow.swarm.hivemind.scheduler.Slot;
 import io.claudeflow.swarm.hivemind.topology.Positions;
 import io.claudeflow.swarm.hivemind.topology.Ring;
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.hivemind.StepDuration;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ public final class Dispatcher {
     private final Admission admission;
     private final ResultThrottle throttle;
     private final TermProposer log;
+    private final ConnectedAgents sessions;
     private final StepSender sender;
     private final Scheduler scheduler;
     private final StepsByAgent stepsByAgent;
@@ -75,6 +77,7 @@ public final class Dispatcher {
         this.view = view;
         this.admission = admission;
         this.log = log;
+        this.sessions = sessions;
         this.scheduler = scheduler;
         this.stepsByAgent = stepsByAgent;
         this.progress = progress;
@@ -236,8 +239,8 @@ public final class Dispatcher {
         }
         var job = agent.declaration().job();
         if (job != null) {
-            give(job, who.assignment(agent));
-        } else {
+            give(job, who.assignment(agent), session);
+        } else if (!session.otherRelease) {
             freed.values().removeIf(agent.uid()::equals);
             int conversations = view.registers().conversationRules() ? agent.declaration().conversations() : 0;
             scheduler.join(agent, who.assignment(agent), used(new Slot(agent.uid(), false)),
@@ -252,10 +255,16 @@ public final class Dispatcher {
     /**
      * Assigns a step to the pod of its Job. If the step no longer waits, nothing is assigned, and the pod ends because of the task's state.
      */
-    private void give(StepKey step, Assignment to) {
+    private void give(StepKey step, Assignment to, AgentSession session) {
         var task = view.task(step.taskUid());
         var wanted = task == null ? null : task.step(step.path());
-        if (wanted != null && wanted.phase() == StepPhase.JOB_WANTED && wanted.begun() == step.attempt()) {
+        if (wanted == null || wanted.phase() != StepPhase.JOB_WANTED || wanted.begun() != step.attempt()) {
+            return;
+        }
+        if (session.otherRelease) {
+            sessions.tell(to.agentUid(), AgentFrames.refused("OtherRelease", "the Job's image has the agent of another"
+                    + " release; use an image with the agent of release " + Release.VERSION));
+        } else {
             log.note(new LedgerCommand.Assign(step, to));
         }
     }

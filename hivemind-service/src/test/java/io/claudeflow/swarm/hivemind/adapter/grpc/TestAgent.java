@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.grpc;
 
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrames;
 import io.claudeflow.swarm.mesh.agent.v1.AgentGatewayGrpcClient;
@@ -45,7 +46,7 @@ final class TestAgent {
                     agent.request = call;
                     call.response().onSuccess(agent::listen).onFailure(_ -> agent.ended = true);
                     call.write(AgentFrames.newBuilder()
-                            .addFrames(AgentFrame.newBuilder().setRegister(Register.newBuilder().setToken(token)))
+                            .addFrames(AgentFrame.newBuilder().setRegister(Register.newBuilder().setVersion(Release.VERSION).setToken(token)))
                             .build()).onFailure(_ -> agent.ended = true);
                 }).onFailure(_ -> agent.ended = true));
         return agent;

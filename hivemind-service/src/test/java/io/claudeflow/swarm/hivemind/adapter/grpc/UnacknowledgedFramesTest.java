@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.adapter.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrames;
 import io.claudeflow.swarm.mesh.agent.v1.Heartbeat;
@@ -60,7 +61,7 @@ class UnacknowledgedFramesTest {
 
     private static AgentFrames register(String token) {
         return AgentFrames.newBuilder()
-                .addFrames(AgentFrame.newBuilder().setRegister(Register.newBuilder().setToken(token)))
+                .addFrames(AgentFrame.newBuilder().setRegister(Register.newBuilder().setVersion(Release.VERSION).setToken(token)))
                 .build();
     }
 

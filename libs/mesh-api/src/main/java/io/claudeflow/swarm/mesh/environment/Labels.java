@@ -25,6 +25,8 @@ public final class Labels {
     /** Annotation of pods that are members of the bus: serial number of the certificate that replaced their first one. */
     public static final String CERTIFICATE = "swarm.claudeflow.io/certificate";
 
+    /** Annotation of the pods of services, and of Jobs: the release whose operator has made them. */
+    public static final String RELEASE = "swarm.claudeflow.io/release";
     /** Annotation of the memory backend's StatefulSet: the number of copies of each entry that it was created for. */
     public static final String COPIES = "swarm.claudeflow.io/copies";
     /** Annotation of a Deployment or StatefulSet: the number of pods that the operator has last computed for it. */
@@ -67,6 +69,8 @@ public final class Labels {
     public static final String OPERATOR = "operator";
     public static final String AGENT = "agent";
     public static final String JOB = "job";
+    /** Component of the pods that start each new image once before an upgrade. */
+    public static final String TRIAL = "trial";
     /** Component of objects that belong to the swarm as a whole. */
     public static final String SWARM = "swarm";
 

@@ -118,10 +118,17 @@ public sealed interface HivemindReply {
     /** The content of a register; version 0 and an empty value when it was never written. */
     record Register(String value, long version) implements HivemindReply {}
 
-    /** The swarm's state with the UIDs of all connected agents. */
-    record Presence(SwarmState state, Set<String> connectedAgentUids) implements HivemindReply {
+    /**
+     * The swarm's state with the UIDs of the agents that have an open stream.
+     *
+     * @param connectedAgentUids the agents of the leader's release
+     * @param otherReleaseAgentUids the other agents, which get no new step
+     */
+    record Presence(SwarmState state, Set<String> connectedAgentUids,
+            Set<String> otherReleaseAgentUids) implements HivemindReply {
         public Presence {
             connectedAgentUids = Set.copyOf(connectedAgentUids);
+            otherReleaseAgentUids = Set.copyOf(otherReleaseAgentUids);
         }
     }
 

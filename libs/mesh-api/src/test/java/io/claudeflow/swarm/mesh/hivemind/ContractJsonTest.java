@@ -112,7 +112,7 @@ class ContractJsonTest {
                         List.of(new HivemindReply.Artifacts.Archive("a",
                                 new DataPiece(DataPiece.Kind.ARTIFACTS, "sub/a", 1, "0f", 9))),
                         List.of(new StepKey("t", "", 1)), List.of(), List.of()),
-                new HivemindReply.Presence(state, Set.of("u")));
+                new HivemindReply.Presence(state, Set.of("u"), Set.of("v")));
         assertEquals(HivemindReply.class.getPermittedSubclasses().length, replies.size(), "one of each");
         for (var reply : replies) {
             assertEquals(reply, roundTrip(reply, HivemindReply.class));

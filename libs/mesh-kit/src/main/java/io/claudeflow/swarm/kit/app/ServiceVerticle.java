@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An instance is deployed once. Its public methods may be called on any thread.
  */
 public abstract class ServiceVerticle extends VerticleBase {
+    /** With this variable, a service ends successfully without doing anything. The operator checks with it that a new image starts. */
+    public static final String TRIAL = "SWARM_TRIAL";
     /** The time to stop, unless {@link #shutdown} names another. */
     static final Duration STOP = Duration.ofSeconds(20);
     /**
@@ -51,7 +53,11 @@ public abstract class ServiceVerticle extends VerticleBase {
     public final Future<?> start() {
         var steps = new StartupSteps(vertx, name);
         try {
-            wire(environment, steps);
+            if (environment.variables().containsKey(TRIAL)) {
+                complete();
+            } else {
+                wire(environment, steps);
+            }
             steps.start().onComplete(_ -> started.tryComplete(), started::tryFail);
         } catch (RuntimeException e) {
             started.tryFail(e);

@@ -142,7 +142,8 @@ public record ClusterObjects(List<HasMetadata> mesh, List<HasMetadata> agents, L
         });
     }
 
-    private static Stream<PodTemplateSpec> template(HasMetadata object) {
+    /** The pod template of a workload; empty for any other object. */
+    public static Stream<PodTemplateSpec> template(HasMetadata object) {
         return switch (object) {
             case StatefulSet set -> Stream.of(set.getSpec().getTemplate());
             case Deployment deployment -> Stream.of(deployment.getSpec().getTemplate());

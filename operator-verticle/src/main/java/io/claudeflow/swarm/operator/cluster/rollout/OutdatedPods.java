@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.cluster.rollout;
 
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.shared.pod.PodProblem;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the pods of a StatefulSet that are replaced next after its template has changed (ADR 17). A ready pod is replaced only while all other pods
- * are ready. Separate rules apply to pods that are not ready, because they may need the new template to become ready. The first container of the
+ * are ready, except that the pods of another release are all replaced at once.
+ * Separate rules apply to pods that are not ready, because they may need the new template to become ready. The first container of the
  * template is the server; a webhook may have put others before it.
  */
 public final class OutdatedPods {
@@ -60,6 +62,10 @@ public final class OutdatedPods {
      */
     public static List<Pod> next(StatefulSet set, List<Pod> pods, Instant stuckBefore) {
         var members = members(set, pods);
+        var ofOtherRelease = members.stream().filter(pod -> outdated(set, pod) && ofOtherRelease(set, pod)).toList();
+        if (!ofOtherRelease.isEmpty()) {
+            return ofOtherRelease;
+        }
         var notRunning = members.stream()
                 .filter(pod -> neverRan(set, pod)
                         || outdated(set, pod) && server(set, pod).anyMatch(OutdatedPods::isCrashLooping))
@@ -126,6 +132,13 @@ public final class OutdatedPods {
         return status != null && status.getUpdateRevision() != null && !pod.isMarkedForDeletion()
                 && Objects.equals(status.getObservedGeneration(), set.getMetadata().getGeneration())
                 && !status.getUpdateRevision().equals(pod.getMetadata().getLabels().get(REVISION_LABEL));
+    }
+
+    /** Whether the template has the mark of a release that the pod lacks. The template of the memory has no mark, so its pods always roll. */
+    private static boolean ofOtherRelease(StatefulSet set, Pod pod) {
+        var template = set.getSpec().getTemplate().getMetadata();
+        var release = template == null ? null : template.getAnnotations().get(Labels.RELEASE);
+        return release != null && !release.equals(pod.getMetadata().getAnnotations().get(Labels.RELEASE));
     }
 
     private static boolean ready(Pod pod) {

@@ -321,8 +321,7 @@ public final class ClusterStatus {
                 PodProblem.explained(sentence, problems, Labels.OPERATOR,
                         Labels.HIVEMIND, Labels.MEMORY, Labels.MEMORY_GATEWAY, Labels.NEURAL, Labels.MODEL_GATEWAY,
                         Labels.LLM,
-                        Labels.AUTOSCALER,
-                        Labels.BACKUP));
+                        Labels.AUTOSCALER, Labels.BACKUP, Labels.TRIAL));
     }
 
     private ConditionState progressing(ConditionState ready, ConditionState degraded) {

@@ -3,12 +3,15 @@ package io.claudeflow.swarm.operator.mesh.agent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentStatus;
 import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentStatus.Phase;
+import io.claudeflow.swarm.kit.release.Release;
+import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.claudeflow.swarm.operator.shared.pod.PodProblem;
 import io.claudeflow.swarm.operator.shared.reference.ClusterResolution;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +23,7 @@ final class AgentStatus {
     private AgentStatus() {}
 
     /** State of an agent besides its Pod. */
-    record Seen(boolean connected, int running, Optional<ConditionState> models, Optional<String> llmProblem) {}
+    record Seen(boolean connected, boolean otherRelease, int running, Optional<ConditionState> models, Optional<String> llmProblem) {}
 
     /**
      * Computes the status.
@@ -77,9 +80,25 @@ final class AgentStatus {
             case PodAction.Replace _,PodAction.Await _ ->
                 ConditionState.no(ConditionCatalog.READY, ConditionCatalog.REPLACING,
                         "Its pod is ending and will be made again.");
+            case PodAction.Keep keep when seen.otherRelease() -> otherRelease(keep.pod());
             case PodAction.Create _,PodAction.Keep _ -> connection(seen, wasConnected, problem,
                     pod instanceof PodAction.Keep keep && PodProblem.mayLackAgent(keep.pod()));
         };
+    }
+
+    private static ConditionState otherRelease(Pod pod) {
+        var image = pod.getSpec()
+                .getContainers()
+                .stream()
+                .filter(container -> container.getName().equals(Labels.AGENT))
+                .findFirst()
+                .orElseThrow()
+                .getImage();
+        return ConditionState.no(ConditionCatalog.READY, ConditionCatalog.OTHER_RELEASE, "The image " + image
+                + " has the agent of another release, which finishes its steps and gets no new ones."
+                + (PodProblem.mayLackAgent(pod)
+                        ? " Use an image with the agent of release " + Release.VERSION + "."
+                        : ""));
     }
 
     private static ConditionState connection(Seen seen, boolean wasConnected, Optional<PodProblem> problem,
@@ -107,6 +126,7 @@ final class AgentStatus {
             case PodAction.Create _,PodAction.Keep _ -> switch (ready.reason()) {
                 case ConditionCatalog.CONNECTED -> Phase.CONNECTED;
                 case ConditionCatalog.DISCONNECTED -> Phase.DISCONNECTED;
+                case ConditionCatalog.OTHER_RELEASE -> Phase.DRAINING;
                 case ConditionCatalog.REFUSED -> Phase.FAILED;
                 case ConditionCatalog.POD_FAILED -> wasConnected ? Phase.DISCONNECTED : Phase.STARTING;
                 default -> Phase.STARTING;

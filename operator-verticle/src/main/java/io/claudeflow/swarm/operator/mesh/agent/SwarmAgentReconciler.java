@@ -20,6 +20,8 @@ import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReadAfterWriteCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
 import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
+import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
+import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.claudeflow.swarm.operator.shared.identity.AgentKind;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
@@ -60,7 +62,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
             Labels.MESH_OPERATOR, latest);
     /** Backoff for failures that end without an event: a taken name, a quota, a permission. */
     private final RetryDelay pauses;
-    private final AgentPodHold hold;
+    private final UnfinishedSteps unfinished;
     private @Nullable AgentPods pods;
 
     public SwarmAgentReconciler(SwarmAgentParts parts) {
@@ -72,7 +74,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
         this.parts = parts;
         this.pods = pods;
         this.pauses = new RetryDelay(nanoTime);
-        this.hold = new AgentPodHold(parts.swarm(), nanoTime);
+        this.unfinished = new UnfinishedSteps(parts.declarations(), parts.ledgerState(), nanoTime);
     }
 
     @Override
@@ -141,7 +143,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
                 }
             }
         } else if (step instanceof PodAction.Replace replace) {
-            held = !replace.failed() && hold.applies(context.getClient());
+            held = !replace.failed() && unfinished.keepPodOf(uid);
             if (held) {
                 step = new PodAction.Keep(replace.pod());
             } else {
@@ -151,7 +153,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
         // The status comes first: without a hive-mind, telling the ledger fails, and the reconciliation is repeated.
         var control = report(agent, step, refusal, context);
         tellLedger(agent, step);
-        return held ? control.rescheduleAfter(AgentPodHold.INTERVAL) : control;
+        return held ? control.rescheduleAfter(UnfinishedSteps.INTERVAL) : control;
     }
 
     private Optional<SwarmCluster> cluster() {
@@ -200,6 +202,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
             Context<SwarmAgent> context) {
         var uid = agent.getMetadata().getUid();
         var seen = new AgentStatus.Seen(parts.ledgerState().connected().contains(uid),
+                parts.ledgerState().ofOtherRelease().contains(uid),
                 parts.states().runningOn(agent.getMetadata().getName()),
                 parts.clusters()
                         .get(parts.swarm().namespace(), parts.swarm().cluster())
@@ -246,20 +249,16 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
         switch (now.phase()) {
             case CONNECTED ->
                 parts.eventRecorder().normal(agent, "Connected", "It has an open stream to the hive-mind.");
-            case DISCONNECTED -> parts.eventRecorder()
-                    .warning(agent, "Disconnected",
-                            "It has lost its stream to the hive-mind.");
-            case FAILED -> parts.eventRecorder()
-                    .warning(agent, "Failed", now.conditions()
-                            .stream()
-                            .filter(condition -> condition.getType().equals("Ready"))
-                            .findFirst()
-                            .orElseThrow()
-                            .getMessage());
+            case DISCONNECTED -> parts.eventRecorder().warning(agent, "Disconnected", readyMessage(now));
+            case FAILED -> parts.eventRecorder().warning(agent, "Failed", readyMessage(now));
             case PENDING, STARTING, DRAINING -> {
                 // Transitional phases have no Event.
             }
         }
+    }
+
+    private static String readyMessage(SwarmAgentStatus status) {
+        return Conditions.find(status.conditions(), ConditionCatalog.READY).orElseThrow().getMessage();
     }
 
     /** End of the swarm: an agent that the cluster did not create stays, without a Pod, so that another swarm can take it. */

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.operator.mesh.job;
 
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.hivemind.JobAttempt;
 import io.claudeflow.swarm.mesh.hivemind.JobPhase;
@@ -96,7 +97,13 @@ final class JobPlan {
     private void wanted(JobAttempt attempt) {
         var step = attempt.step();
         var job = jobs.get(step);
-        if (job != null) {
+        if (job != null && !attempt.begun() && !foreign
+                && !Release.isCurrent(job.getMetadata().getAnnotations().get(Labels.RELEASE))) {
+            // Its agent would not get the step, so the Job is made anew for the same attempt.
+            if (!job.isMarkedForDeletion()) {
+                steps.add(new JobStep.Delete(job));
+            }
+        } else if (job != null) {
             there(attempt, job, pods.get(step));
         } else if (attempt.begun()) {
             gone(step, "its Job is gone");

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentSpec;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -92,6 +93,7 @@ final class TaskJob {
         var about = new LinkedHashMap<String, String>();
         about.put(Labels.TASK_NAME, task.getMetadata().getName());
         about.put(Labels.STEP_PATH, step.path());
+        about.put(Labels.RELEASE, Release.VERSION);
         about.put(Labels.ATTEMPT, String.valueOf(step.attempt()));
         return about;
     }

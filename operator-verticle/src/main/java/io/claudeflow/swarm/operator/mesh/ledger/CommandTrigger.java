@@ -28,6 +28,8 @@ public enum CommandTrigger {
     AGENT_APPLIED(DeclareAgents.class),
     /** A SwarmAgent's Pod is gone: its token is refused from then on. */
     AGENT_POD_GONE(RemoveAgents.class),
+    /** A SwarmAgent's Pod is outdated, and may still be running steps from before an upgrade. */
+    AGENT_OUTDATED(CordonAgents.class),
     /** A SwarmTask of this swarm was applied and has not ended. */
     TASK_APPLIED(SubmitTask.class),
     /** {@code spec.cancel} of a SwarmTask is true. */

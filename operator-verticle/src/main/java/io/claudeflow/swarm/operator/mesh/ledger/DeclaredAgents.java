@@ -4,10 +4,14 @@ import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.DeclareAgents;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.RemoveAgents;
+import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -44,6 +48,12 @@ public final class DeclaredAgents {
         hivemind.ask(CommandTrigger.AGENT_APPLIED, new DeclareAgents(List.of(agent), null),
                 TraceContext.ofUid(agent.agentUid()));
         told.put(agent.agentUid(), agent);
+    }
+
+    /** Returns the UIDs of the agents that hold a step or are about to get one. */
+    public Set<String> busy() {
+        return ((HivemindReply.BusyAgents) hivemind.ask(CommandTrigger.AGENT_OUTDATED,
+                new HivemindCommand.CordonAgents(Set.of(), Duration.ZERO), TraceContext.unsampled())).agentUids();
     }
 
     /** Removes the agent of a pod that is gone, so that its token is refused. Sends nothing for a pod that was never declared. */

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.operator.mesh.ledger;
 
 import io.claudeflow.swarm.mesh.hivemind.Capacity;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class LedgerStateCache {
     private final LedgerEventRouter.Listener listener;
     private @Nullable SwarmState state;
     private Set<String> connected = Set.of();
+    private Set<String> ofOtherRelease = Set.of();
     private int leader = -1;
     private long heardAt;
     private boolean fresh;
@@ -60,14 +62,17 @@ public final class LedgerStateCache {
     }
 
     /** Takes the leader's answer to ReadPresence. */
-    public void present(SwarmState next, Set<String> agentUids) {
+    public void present(HivemindReply.Presence presence) {
+        var next = presence.state();
         boolean changed;
         synchronized (this) {
             if (!accepted(next)) {
                 return;
             }
-            changed = !connected.equals(agentUids);
-            connected = Set.copyOf(agentUids);
+            changed = !connected.equals(presence.connectedAgentUids())
+                    || !ofOtherRelease.equals(presence.otherReleaseAgentUids());
+            connected = presence.connectedAgentUids();
+            ofOtherRelease = presence.otherReleaseAgentUids();
             complete = true;
         }
         heard(next);
@@ -170,7 +175,12 @@ public final class LedgerStateCache {
         return complete || nanoTime.getAsLong() - begun > LISTENING.toNanos();
     }
 
-    /** UIDs of the SwarmAgents with an open stream. */
+    /** UIDs of the SwarmAgents that have an open stream, but get no new step because they are of another release. */
+    public synchronized Set<String> ofOtherRelease() {
+        return ofOtherRelease;
+    }
+
+    /** UIDs of the SwarmAgents of this release with an open stream. */
     public synchronized Set<String> connected() {
         return connected;
     }

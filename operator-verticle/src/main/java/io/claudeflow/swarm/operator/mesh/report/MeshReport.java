@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the mesh operator's part of the SwarmCluster's status: {@code status.mesh} and its conditions. */
 final class MeshReport {
-    private static final Set<String> HINDRANCES = Set.of(ConditionCatalog.POD_FAILED, ConditionCatalog.REFUSED,
+    private static final Set<String> HINDRANCES = Set.of(ConditionCatalog.OTHER_RELEASE, ConditionCatalog.POD_FAILED, ConditionCatalog.REFUSED,
             ConditionCatalog.NAME_TAKEN);
 
     private MeshReport() {}

@@ -36,6 +36,7 @@ public final class ConditionCatalog {
     public static final String KNOWLEDGE_READY = "KnowledgeReady";
     public static final String BACKUP_READY = "BackupReady";
     public static final String RESTORED = "Restored";
+    public static final String UPGRADED = "Upgraded";
     public static final String MEMBERSHIP_READY = "MembershipReady";
     public static final String STORAGE_READY = "StorageReady";
     public static final String CAPACITY_AVAILABLE = "CapacityAvailable";
@@ -88,6 +89,10 @@ public final class ConditionCatalog {
     public static final String DISCONNECTED = "Disconnected";
     public static final String POD_FAILED = "PodFailed";
     public static final String REPLACING = "Replacing";
+    public static final String OTHER_RELEASE = "OtherRelease";
+    public static final String TRYING_IMAGES = "TryingImages";
+    public static final String WAITING_FOR_TASK = "WaitingForTask";
+    public static final String RESTARTING = "Restarting";
     public static final String HANDED_BACK = "HandedBack";
     public static final String RESOLVED = "Resolved";
     public static final String NO_CLUSTER = "NoCluster";

@@ -37,7 +37,7 @@ public class AgentPodTest {
             var step = PodAction.of(agent, desired, Golden.all(in, Pod.class).stream().findFirst().orElse(null));
             boolean connected = "yes".equals(agent.getMetadata().getAnnotations().get("connected"));
             var status = AgentStatus.of(agent, Golden.SWARM, step, null,
-                    new AgentStatus.Seen(connected, 0, Optional.empty(), Optional.empty()), NOW);
+                    new AgentStatus.Seen(connected, false, 0, Optional.empty(), Optional.empty()), NOW);
             return List.of(desired, new TreeMap<>(Map.of("step", step.getClass().getSimpleName(), "declared",
                     AgentDeclarations.of(agent, "pod-uid").toString())), status);
         });

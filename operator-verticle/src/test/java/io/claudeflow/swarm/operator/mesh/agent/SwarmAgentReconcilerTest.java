@@ -13,7 +13,6 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.agent.SwarmAgentStatus.Phase;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.DeclareAgents;
 import io.claudeflow.swarm.operator.Golden;
 import io.claudeflow.swarm.operator.TestSwarm;
@@ -26,7 +25,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -106,31 +105,22 @@ class SwarmAgentReconcilerTest {
     }
 
     @Test
-    void anOutdatedPodStaysUntilThePodsOfTheHiveMindAreReplaced() {
+    void anAgentOfAnotherReleaseKeepsItsPodUntilItsStepsHaveEnded() {
         reconciled();
         var before = podUid();
-        var old = hivemindPod("0", "old");
-        hivemindPod("1", "new");
+        swarm.ledger.present(Set.of(), Set.of(agent.getMetadata().getUid()));
+        swarm.ledger.busy = Set.of(agent.getMetadata().getUid());
         swarm.apply(SwarmAgent.class, "a", "{type: tester}");
 
-        reconciled();
+        var conditions = reconciled().getStatus().conditions();
+        assertEquals("False/OtherRelease", said(conditions, "Ready"));
+        assertTrue(message(conditions, "Ready").contains("The image agent:1 "));
         assertEquals(before, podUid());
 
-        swarm.client.resource(old).withGracePeriod(0).delete();
-        swarm.nanos.addAndGet(AgentPodHold.INTERVAL.toNanos());
+        swarm.ledger.busy = Set.of();
+        swarm.nanos.addAndGet(UnfinishedSteps.INTERVAL.toNanos());
         reconciled();
         assertNotEquals(before, podUid());
-    }
-
-    private Pod hivemindPod(String ordinal, String revision) {
-        return swarm.client.resource(new PodBuilder().withNewMetadata()
-                .withNamespace(swarm.namespace)
-                .withName("hivemind-" + ordinal)
-                .withLabels(Map.of(Labels.CLUSTER, swarm.id.cluster(), Labels.COMPONENT, Labels.HIVEMIND,
-                        "controller-revision-hash", revision))
-                .endMetadata()
-                .withSpec(Objects.requireNonNull(pod()).getSpec())
-                .build()).create();
     }
 
     @Test

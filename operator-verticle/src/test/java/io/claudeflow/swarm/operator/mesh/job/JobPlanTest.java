@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator.mesh.job;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.hivemind.JobAttempt;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -34,7 +35,8 @@ class JobPlanTest {
     }
 
     private static Map<String, String> about(int attempt) {
-        return Map.of(Labels.ATTEMPT, String.valueOf(attempt), Labels.STEP_PATH, "", Labels.TASK_NAME, "t");
+        return Map.of(Labels.ATTEMPT, String.valueOf(attempt), Labels.STEP_PATH, "", Labels.TASK_NAME, "t",
+                Labels.RELEASE, Release.VERSION);
     }
 
     private static JobBuilder job(int attempt) {
@@ -117,6 +119,15 @@ class JobPlanTest {
 
     private static JobAttempt begun(int attempt) {
         return new JobAttempt(key(attempt), true, Map.of());
+    }
+
+    @Test
+    void aJobOfAnotherReleaseIsMadeAnewUnlessItsStepHasBegun() {
+        jobs.add(job(1).editMetadata().removeFromAnnotations(Labels.RELEASE).endMetadata().build());
+        pods.add(pod(1, "Running", null, null, null));
+
+        assertEquals(List.of("declare pod-1 for 1"), plan(TaskPhase.RUNNING, 1, begun(1)));
+        assertEquals(List.of("delete job-1"), plan(TaskPhase.PENDING, 1, wanted(1)));
     }
 
     @Test

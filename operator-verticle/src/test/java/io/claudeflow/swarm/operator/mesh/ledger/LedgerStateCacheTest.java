@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,8 @@ class LedgerStateCacheTest {
         ledgerState.heard(state("uid", 1, 0, Map.of()));
         ledgerState.heard(state("uid", 1, 0, Map.of()));
         ledgerState.heard(state("uid", 1, 0, Map.of("coder", 1)));
-        ledgerState.present(state("uid", 1, 0, Map.of("coder", 1)), Set.of("agent"));
+        ledgerState.present(
+                new HivemindReply.Presence(state("uid", 1, 0, Map.of("coder", 1)), Set.of("agent"), Set.of()));
         ledgerState.heard(state("uid", 2, 1, Map.of("coder", 1)));
         assertEquals(List.of(LedgerEventRouter.LEADER_CHANGED, LedgerEventRouter.REPORT_CHANGED,
                 LedgerEventRouter.PRESENCE_CHANGED,

@@ -26,6 +26,8 @@ public final class TestLedger implements HivemindClient {
     public final PodTerminations podEnds = new PodTerminations(declarations, gate, Thread.ofVirtual().factory());
     public final DrainState drain = new DrainState((_, _) -> {});
 
+    /** The agents that hold a step. */
+    public Set<String> busy = Set.of();
     private final SwarmId swarm;
     private final List<HivemindCommand> received = new CopyOnWriteArrayList<>();
     private HivemindReply reply = new HivemindReply.Committed(1);
@@ -40,7 +42,8 @@ public final class TestLedger implements HivemindClient {
     @Override
     public Future<HivemindReply> send(CommandTrigger row, HivemindCommand command, TraceContext trace) {
         received.add(row.checked(command));
-        return failure == null ? Future.succeededFuture(reply) : Future.failedFuture(failure);
+        var answer = row == CommandTrigger.AGENT_OUTDATED ? new HivemindReply.BusyAgents(busy) : reply;
+        return failure == null ? Future.succeededFuture(answer) : Future.failedFuture(failure);
     }
 
     @Override
@@ -75,7 +78,12 @@ public final class TestLedger implements HivemindClient {
 
     /** Only these agents have an open stream. */
     public void connected(String... agentUids) {
-        ledgerState.present(new SwarmState(swarm.clusterUid(), 1, 1, 0, List.of(0), null, 0, Map.of(), 0, 0,
-                SwarmState.Drain.NONE, List.of(), 0, 0), Set.of(agentUids));
+        present(Set.of(agentUids), Set.of());
+    }
+
+    /** These agents of this release, and these of another one, have an open stream. */
+    public void present(Set<String> connected, Set<String> ofOtherRelease) {
+        ledgerState.present(new HivemindReply.Presence(new SwarmState(swarm.clusterUid(), 1, 1, 0, List.of(0), null, 0, Map.of(), 0, 0,
+                SwarmState.Drain.NONE, List.of(), 0, 0), connected, ofOtherRelease));
     }
 }

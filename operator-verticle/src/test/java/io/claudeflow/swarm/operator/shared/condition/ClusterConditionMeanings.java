@@ -66,6 +66,7 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.REA
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.REFUSED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.REPLICAS_REACHABLE;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.RESIZING;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.RESTARTING;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.RESTORED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.RESTORING;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.RETENTION_READY;
@@ -78,7 +79,9 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.SET
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.STARTING;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.STORAGE_READY;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.TOKEN_MOUNTED;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.TRYING_IMAGES;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.UNREADABLE;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.UPGRADED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.VOLUMES_READY;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAITING_FOR_AGENTS;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAITING_FOR_AUTOSCALER;
@@ -87,6 +90,7 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAI
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAITING_FOR_MEMORY;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAITING_FOR_MODEL_GATEWAY;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAITING_FOR_NEURAL;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.WAITING_FOR_TASK;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionMeanings.row;
 
 import io.claudeflow.swarm.operator.shared.condition.ConditionMeanings.Entry;
@@ -243,6 +247,12 @@ final class ClusterConditionMeanings {
             row(CLUSTER, STORAGE_READY, "False", RESIZING, "Kubernetes is enlarging a volume."),
             row(CLUSTER, RETENTION_READY, "False", REFUSED,
                     "The API server has refused to change the owner of a volume for hiveMind.retainVolumes."),
+            row(CLUSTER, UPGRADED, "False", TRYING_IMAGES,
+                    "The swarm keeps its present release until each new image has started in a pod."),
+            row(CLUSTER, UPGRADED, "False", WAITING_FOR_TASK,
+                    "The swarm keeps its present release while a SwarmTask with onLost: never runs."),
+            row(CLUSTER, UPGRADED, "False", RESTARTING,
+                    "The hive-mind and the services are restarting with the new release. The condition is removed afterwards."),
             row(CLUSTER, CONSENSUS_READY, "False", NOT_AVAILABLE, SECTION),
             row(CLUSTER, VOLUMES_READY, "True", BOUND, "Every claim of spec.persistentVolumes has a volume."),
             row(CLUSTER, VOLUMES_READY, "False", NOT_BOUND,

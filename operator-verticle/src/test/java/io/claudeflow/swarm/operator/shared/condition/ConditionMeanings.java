@@ -36,6 +36,7 @@ import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NOT
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_ANSWER;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_CLUSTER;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.NO_NEURAL_SERVICE;
+import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.OTHER_RELEASE;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.POD_FAILED;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.POD_GONE;
 import static io.claudeflow.swarm.operator.shared.condition.ConditionCatalog.PROVISIONAL;
@@ -80,6 +81,8 @@ final class ConditionMeanings {
             row(AGENT, READY, "False", STARTING, "Its pod was made and has not connected yet."),
             row(AGENT, READY, "False", DISCONNECTED, "The agent has lost its connection."),
             row(AGENT, READY, "False", REPLACING, "Its pod is ending and will be made again."),
+            row(AGENT, READY, "False", OTHER_RELEASE,
+                    "Its image has the agent of another release, which gets no new step; the message names the image."),
             row(AGENT, READY, "False", POD_FAILED,
                     "Its pod failed and is being recreated, or is not working; the message names the cause."),
             row(AGENT, READY, "False", REFUSED, "The API server refused its pod; the message quotes the error."),

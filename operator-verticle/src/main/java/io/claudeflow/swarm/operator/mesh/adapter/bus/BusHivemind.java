@@ -123,7 +123,7 @@ public final class BusHivemind implements HivemindClient {
                 // Both at once: if two replies passed each other here, the older agents would stay under the newer key.
                 synchronized (this) {
                     readAs = key(presence.state());
-                    ledgerState.present(presence.state(), presence.connectedAgentUids());
+                    ledgerState.present(presence);
                 }
             }
             case HivemindReply.NotLeader other -> {
