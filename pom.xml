@@ -35,6 +35,7 @@
     <module>agent-runtime</module>
     <module>operator-verticle</module>
     <module>local-cluster</module>
+    <module>local-swarm</module>
     <module>swarm-cli</module>
     <module>benchmarks</module>
     <module>qa/arch</module>
@@ -153,6 +154,7 @@
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-spec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>voting</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-swarm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-benchmarks</artifactId><version>${project.version}</version></dependency>
 

@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>swarm-cli</artifactId>
-  <description>The swarm command: the local swarm's start and end, and what kubectl does for those who have none.</description>
+  <description>The swarm command: its options and what it prints, the console, and the MCP server.</description>
   <properties>
     <picocli.sources>${project.build.directory}/generated-sources/picocli</picocli.sources>
   </properties>
@@ -17,36 +17,22 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>documents</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
+    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-swarm</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>voting</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-spec</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>tables</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>jobs</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-client</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-cluster</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>operator-verticle</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>hivemind-service</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>memory-gateway</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>model-gateway</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>neural-service</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>autoscaler-service</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>agent-runtime</artifactId></dependency>
-    <dependency><groupId>com.github.codemonstur</groupId><artifactId>embedded-redis</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>lit-html</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-jdk</artifactId></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-apps</artifactId></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-params</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
@@ -55,8 +41,6 @@
     <resources>
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
       <resource><directory>src/main/web</directory><excludes><exclude>*.d.ts</exclude></excludes><targetPath>io/claudeflow/swarm/cli/console/page</targetPath></resource>
-      <resource><directory>${project.basedir}/../k8s/kustomize/base</directory><excludes><exclude>kustomization.yaml</exclude></excludes><targetPath>META-INF/swarm/operator</targetPath></resource>
-      <resource><directory>${project.basedir}/../k8s/monitoring</directory><targetPath>META-INF/swarm/monitoring</targetPath></resource>
     </resources>
     <plugins>
       <!-- The classes in picocli's jar are of Java 5, and Java's AOT cache takes none that old: they are compiled here. -->

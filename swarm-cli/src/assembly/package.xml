@@ -21,7 +21,7 @@
     </dependencySet>
   </dependencySets>
   <files>
-    <file><source>${project.build.outputDirectory}/io/claudeflow/swarm/cli/jvm.args</source><outputDirectory>lib</outputDirectory></file>
+    <file><source>${project.basedir}/../local-swarm/target/classes/io/claudeflow/swarm/localswarm/jvm.args</source><outputDirectory>lib</outputDirectory></file>
     <file><source>${project.build.directory}/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory><filtered>true</filtered></file>
   </files>
   <fileSets>

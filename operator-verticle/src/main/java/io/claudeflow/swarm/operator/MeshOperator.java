@@ -57,7 +57,7 @@ import io.claudeflow.swarm.operator.shared.adapter.kube.Controllers;
 import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
-import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
+import io.claudeflow.swarm.spec.ClusterDefaults;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Clock;

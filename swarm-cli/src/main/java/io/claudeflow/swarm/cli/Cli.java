@@ -7,6 +7,7 @@ import io.claudeflow.swarm.client.caller.ProcessEnd;
 import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.localswarm.up.DiskWatch;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

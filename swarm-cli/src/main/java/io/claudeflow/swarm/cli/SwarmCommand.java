@@ -114,7 +114,7 @@ final class SwarmCommand extends CommandGroup {
                 new TaskBorrowCommand(context), new TaskGraphCommand(context), new TaskChatCommand(context),
                 new TaskApprovalCommand.Approve(context), new TaskApprovalCommand.Reject(context),
                 new TaskCancelCommand(context), new TaskKeepCommand(context), new TaskDeleteCommand(context)));
-        commands.put("up", () -> new UpCommand(context, Main.class.getName()));
+        commands.put("up", () -> new UpCommand(context));
         commands.put("down", () -> new DownCommand(context));
         commands.put("llm", () -> CommandGroup.of("Connect language models to a swarm, and check them.",
                 new LlmUseCommand(context), new LlmCheckCommand(context), new LlmRemoveCommand(context)));

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.autoscaler.simulation;
 import io.claudeflow.swarm.autoscaler.forecast.ErrorBudget;
 import io.claudeflow.swarm.mesh.autoscaler.LedgerMetric;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
+import io.claudeflow.swarm.mesh.autoscaler.SimulationResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,17 +21,6 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
     /** A simulation ends at the latest this many seconds after the last arrival. */
     private static final int TAIL = 86_400;
 
-    /**
-     * @param late the share of steps that waited more than 2 s
-     * @param standbyHours those of the agent hours in which warm agents had nothing to do
-      * @param starts the number of pods that were started after the first ones
-     * @param sizes in each second
-     * @param queued in each second
-     */
-    public record Result(String policy, double late, double agentHours, double standbyHours, int changes, int starts,
-            int[] sizes,
-            int[] queued) {}
-
     /** The metrics of the policy that cannot be computed from a trace, and are left out. */
     public List<ScalingPolicy.Metric> unknown() {
         return policy.metrics()
@@ -40,7 +30,7 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
                 .toList();
     }
 
-    public Result own() {
+    public SimulationResult own() {
         var known = new ArrayList<>(policy.metrics());
         known.removeAll(unknown());
         return run("spec", initial, policy.warm(),
@@ -48,14 +38,14 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
                         policy.prediction(), policy.behavior())));
     }
 
-    public List<Result> all() {
+    public List<SimulationResult> all() {
         return List.of(own(), run("HPA", initial, 0, new Scaler.Hpa(false, initial)),
                 run("KEDA", initial, 0, new Scaler.Hpa(true, initial)),
                 run("KPA", initial, 0, new Scaler.Kpa()), bestFixed());
     }
 
     /** The smallest fixed size that is on time, or else the largest allowed one. Nobody could know it beforehand. */
-    private Result bestFixed() {
+    private SimulationResult bestFixed() {
         int tooSmall = Math.max(1, policy.min()) - 1;
         int enough = policy.max();
         while (enough - tooSmall > 1) {
@@ -69,11 +59,11 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
         return fixed(enough);
     }
 
-    private Result fixed(int size) {
+    private SimulationResult fixed(int size) {
         return run("fixed " + size, size, 0, (_, _, _) -> size);
     }
 
-    private Result run(String name, int first, int warm, Scaler scaler) {
+    private SimulationResult run(String name, int first, int warm, Scaler scaler) {
         var steps = trace.steps();
         var swarm = new SimulatedSwarm(trace, slots, warm);
         swarm.scale(first, 0);
@@ -102,7 +92,7 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
                 .map(at -> swarm.waited(at) > ErrorBudget.LATE ? 1 : 0)
                 .average()
                 .orElse(0);
-        return new Result(name, late, (swarm.paid() - paidBefore) / 3_600, (swarm.standingBy() - standbyBefore) / 3_600,
+        return new SimulationResult(name, late, (swarm.paid() - paidBefore) / 3_600, (swarm.standingBy() - standbyBefore) / 3_600,
                 changes, starts, sizes.build().toArray(),
                 queued.build().toArray());
     }

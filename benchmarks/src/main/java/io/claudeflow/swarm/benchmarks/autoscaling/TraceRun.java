@@ -3,6 +3,7 @@ package io.claudeflow.swarm.benchmarks.autoscaling;
 import io.claudeflow.swarm.autoscaler.simulation.Simulation;
 import io.claudeflow.swarm.autoscaler.simulation.Trace;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
+import io.claudeflow.swarm.mesh.autoscaler.SimulationResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class TraceRun {
                 0);
     }
 
-    private static void print(int delay, String policy, Simulation.Result result) {
+    private static void print(int delay, String policy, SimulationResult result) {
         double hours = result.sizes().length / 3_600.0;
         IO.println(delay + "," + policy + "," + result.late() + "," + result.agentHours() / hours + ","
                 + result.standbyHours() / hours + ","

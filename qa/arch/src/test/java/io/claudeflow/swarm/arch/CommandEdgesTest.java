@@ -11,18 +11,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The command has the jars of all services, because it runs local swarms. This list says what it may use of them. */
+/** The command uses no service. The module local-swarm runs them, and a list says which of their types it may use. */
 class CommandEdgesTest {
-    private static final Path SOURCES = Path.of(System.getProperty("repository.root"),
-            "swarm-cli/src/main/java/io/claudeflow/swarm/cli");
+    private static final Path ROOT = Path.of(System.getProperty("repository.root"));
+    private static final Path LOCAL_SWARM = ROOT.resolve("local-swarm/src/main/java/io/claudeflow/swarm/localswarm");
     private static final Pattern TYPE_OF_SERVICE = Pattern.compile("io\\.claudeflow\\.swarm\\.((?:"
             + House.SERVICES.stream().map(House.Module::name).collect(Collectors.joining("|"))
             + ")\\.[a-z0-9.]*[A-Z*]\\w*)");
 
-    /** A file of the command names a type of a service. */
+    /** A source file names a type of a service. */
     private record Use(String file, String type) {}
 
-    /** @param files a pattern for paths below the command's root package */
+    /** @param files a pattern for paths below the root package of local-swarm */
     private record Allowed(String files, String types, String because) {
         boolean covers(Use use) {
             return use.file().matches(files) && use.type().matches(types);
@@ -36,17 +36,15 @@ class CommandEdgesTest {
             new Allowed("up/.*",
                     "operator.(cluster.MemorySecrets|cluster.adapter.monitoring.BundledMonitoring)",
                     "a local swarm renews the memory's Secrets as the operator makes them, and gives its Prometheus the operator's rules"),
-            new Allowed("monitoring/.*", "operator.cluster.adapter.monitoring.*",
-                    "it prints the same rules and dashboards that the operator installs"),
-            new Allowed("autoscale/.*", "autoscaler.simulation.*|operator.mesh.autoscaling.ScalingPolicies",
+            new Allowed("scaling/.*", "autoscaler.simulation.*|operator.mesh.autoscaling.ScalingPolicies",
                     "the simulator runs the real autoscaler, with the policy that the operator would give it"));
 
     /** Reads sources, because the use of a constant leaves no dependency in a class file. */
-    private static List<Use> uses() throws IOException {
+    private static List<Use> uses(Path sources) throws IOException {
         var uses = new ArrayList<Use>();
-        try (var files = Files.walk(SOURCES)) {
+        try (var files = Files.walk(sources)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
-                uses.addAll(uses(SOURCES.relativize(file).toString(), Files.readString(file)));
+                uses.addAll(uses(sources.relativize(file).toString(), Files.readString(file)));
             }
         }
         return uses;
@@ -61,13 +59,36 @@ class CommandEdgesTest {
     }
 
     @Test
-    void theCommandUsesOnlyTheListedTypesOfServices() throws IOException {
-        assertEquals(List.of(), forbidden(uses()), "move what the command shares with a service into a library");
+    void noSourceOfTheCommandNamesAService() throws IOException {
+        assertEquals(List.of(), uses(ROOT.resolve("swarm-cli/src")),
+                "move what the command shares with a service into a library");
+    }
+
+    @Test
+    void thePomOfTheCommandNamesNoService() throws IOException {
+        var pom = Files.readString(ROOT.resolve("swarm-cli/pom.xml"));
+
+        assertEquals(List.of(), House.SERVICES.stream()
+                .filter(service -> pom.contains("<artifactId>" + service.folder() + "</artifactId>"))
+                .toList());
+    }
+
+    @Test
+    void theCommandMayUseNoService() {
+        var allowed = House.module("swarm-cli").uses();
+
+        assertEquals(List.of(), House.SERVICES.stream().filter(service -> allowed.contains(service.name())).toList());
+    }
+
+    @Test
+    void aLocalSwarmUsesOnlyTheListedTypesOfServices() throws IOException {
+        assertEquals(List.of(), forbidden(uses(LOCAL_SWARM)),
+                "move what local-swarm shares with a service into a library");
     }
 
     @Test
     void everyEntryIsNeeded() throws IOException {
-        var uses = uses();
+        var uses = uses(LOCAL_SWARM);
 
         assertEquals(List.of(), ALLOWED.stream().filter(allowed -> uses.stream().noneMatch(allowed::covers)).toList());
     }

@@ -60,11 +60,13 @@ final class House {
                     Set.of("kit", "mesh", "api", "spec", "taskjson", "forges", "workspace"), 50),
             new Module("local-cluster", "local", Set.of("kit"), 100),
             // The one module that depends on every service: it hands the table of images to the kubelet.
+            new Module("local-swarm", "localswarm",
+                    Set.of("api", "kit", "mesh", "tables", "client", "jobs", "local", "hivemind", "memory", "gateway",
+                            "neural", "autoscaler", "agent", "operator"),
+                    30),
             new Module("swarm-cli", "cli",
-                    Set.of("api", "kit", "mesh", "hivemind", "memory", "gateway", "neural", "autoscaler", "agent",
-                            "operator",
-                            "local", "taskjson", "workspace", "documents", "sandbox", "forges", "client", "jobs", "tables",
-                            "spec", "voting"),
+                    Set.of("api", "kit", "mesh", "spec", "voting", "taskjson", "workspace", "documents", "tables",
+                            "forges", "client", "jobs", "local", "localswarm"),
                     50),
             new Module("benchmarks", "benchmarks",
                     Set.of("kit", "mesh", "hivemind", "memory", "neural", "autoscaler", "documents", "workspace"), 8));

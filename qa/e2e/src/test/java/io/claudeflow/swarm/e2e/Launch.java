@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 final class Launch {
     private static final String MAIN = "io.claudeflow.swarm.cli.Main";
-    private static final String OPTIONS = "/io/claudeflow/swarm/cli/jvm.args";
+    private static final String OPTIONS = "/io/claudeflow/swarm/localswarm/jvm.args";
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
     private static final Path FOLDER = Path.of(System.getProperty("launch.folder"));
     private static final Duration TRAINING = Duration.ofMinutes(5);

@@ -1,20 +1,10 @@
 package io.claudeflow.swarm.cli.autoscale;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingSpec;
-import io.claudeflow.swarm.autoscaler.simulation.Simulation;
 import io.claudeflow.swarm.cli.model.FileOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.client.yaml.ManifestReader;
-import io.claudeflow.swarm.kit.config.Durations;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.kube.KubernetesClients;
-import io.claudeflow.swarm.operator.mesh.autoscaling.ScalingPolicies;
+import io.claudeflow.swarm.localswarm.scaling.ScalingSimulation;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,46 +38,10 @@ public final class AutoscaleSimulateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var simulation = simulation();
-        simulation.unknown()
-                .forEach(metric -> context.terminal()
-                        .say("left out, because a trace does not have it: " + metric.name()));
-        simulation.policy()
-                .metrics()
-                .stream()
-                .filter(metric -> metric.warning() != null)
-                .forEach(metric -> context.terminal().say(metric.name() + ": " + metric.warning()));
-        context.terminal().say("simulating " + simulation.trace().steps().size() + " steps");
-        var results = simulation.all();
+        var results = new ScalingSimulation(file, () -> files.table(context, trace), arrival, duration, delay)
+                .run(context);
         ScalingPrinter.results(context.terminal(), results);
         FileOptions.draw(context, svg, () -> SimulationChart.svg(results));
         return ExitCode.OK;
-    }
-
-    private Simulation simulation() {
-        try {
-            var policy = ScalingPolicies.of(spec());
-            if (policy.min() < 0 || policy.max() > 10_000) {
-                throw new IllegalArgumentException("minAgents and maxAgents have to be 0 to 10000");
-            }
-            return new Simulation(TraceFile.read(files.table(context, trace), arrival, duration), policy,
-                    Durations.parseOrSeconds(delay).toMillis() / 1e3, 1, policy.min(), 0);
-        } catch (IllegalArgumentException e) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    "spec.autoscaling or --delay: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
-        }
-    }
-
-    private AutoscalingSpec spec() {
-        Object section = file == null
-                ? Map.of("maxAgents", 100, "prediction", Map.of())
-                : new ManifestReader(context).read(List.of(file))
-                        .stream()
-                        .map(manifest -> manifest.json().at("/spec/autoscaling"))
-                        .filter(JsonNode::isObject)
-                        .findFirst()
-                        .orElseThrow(() -> new SwarmException(ErrorCode.INVALID,
-                                file + " has no SwarmCluster with spec.autoscaling"));
-        return KubernetesClients.JSON.convertValue(section, AutoscalingSpec.class);
     }
 }

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.autoscale;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.autoscaler.simulation.Simulation;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.mesh.autoscaler.SimulationResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +37,7 @@ final class ScalingPrinter {
         }
     }
 
-    public static void results(Terminal terminal, List<Simulation.Result> results) {
+    public static void results(Terminal terminal, List<SimulationResult> results) {
         var rows = new ArrayList<>(
                 List.of(List.of("POLICY", "WAITED OVER 2s", "AGENT HOURS", "CHANGES", "POD STARTS")));
         results.forEach(one -> rows.add(List.of(one.policy(), number(100 * one.late()) + "%", number(one.agentHours()),

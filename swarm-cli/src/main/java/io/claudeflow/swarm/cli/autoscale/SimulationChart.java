@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.autoscale;
 
-import io.claudeflow.swarm.autoscaler.simulation.Simulation;
 import io.claudeflow.swarm.kit.config.Durations;
+import io.claudeflow.swarm.mesh.autoscaler.SimulationResult;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +16,7 @@ final class SimulationChart {
 
     private SimulationChart() {}
 
-    public static String svg(List<Simulation.Result> results) {
+    public static String svg(List<SimulationResult> results) {
         int seconds = results.stream().mapToInt(one -> one.sizes().length).reduce(1, Math::max);
         int agents = results.stream().flatMapToInt(one -> Arrays.stream(one.sizes())).reduce(1, Math::max);
         int queued = results.stream().flatMapToInt(one -> Arrays.stream(one.queued())).reduce(1, Math::max);

@@ -2,13 +2,14 @@ package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.cli.status.ConditionSeverity;
-import io.claudeflow.swarm.cli.task.history.TaskRow;
+import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.kube.KubeWatch;
 import io.claudeflow.swarm.client.kube.PagedList;
+import io.claudeflow.swarm.client.resource.ConditionSeverity;
 import io.claudeflow.swarm.client.service.EventReader;
 import io.claudeflow.swarm.client.service.HivemindClient;
+import io.claudeflow.swarm.jobs.history.TaskRow;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.vertx.core.http.HttpServerResponse;

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.console;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.task.Services;
 import java.io.IOException;
 import java.util.concurrent.Callable;

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.http.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

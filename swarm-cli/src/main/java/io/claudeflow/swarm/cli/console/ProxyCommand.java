@@ -2,9 +2,10 @@ package io.claudeflow.swarm.cli.console;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.up.AutoStart;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.localswarm.up.AutoStart;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.Callable;

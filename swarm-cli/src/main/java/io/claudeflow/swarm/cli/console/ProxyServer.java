@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.console;
 
+import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BodyReader;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.console;
 
+import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.http.PercentEncoding;
 import io.claudeflow.swarm.client.service.Endpoints;
 import io.claudeflow.swarm.client.service.Route;

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.cli.decision.Explanation;
 import io.claudeflow.swarm.cli.decision.Recount;
 import io.claudeflow.swarm.cli.graph.AgentGraph;
 import io.claudeflow.swarm.cli.llm.UsageReport;
+import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.http.PercentEncoding;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;

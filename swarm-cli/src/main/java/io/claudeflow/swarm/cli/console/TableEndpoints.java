@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
+import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.service.HivemindClient;
 import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.client.task.Duplicates;

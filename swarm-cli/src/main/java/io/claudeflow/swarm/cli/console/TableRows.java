@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.console;
 
-import io.claudeflow.swarm.cli.task.history.TaskRow;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.jobs.history.TaskRow;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,9 @@
 package io.claudeflow.swarm.cli.graph;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.graph.Graph.Shape;
 import io.claudeflow.swarm.cli.terminal.Columns;
+import io.claudeflow.swarm.client.graph.Graph;
+import io.claudeflow.swarm.client.graph.Graph.Shape;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import java.util.ArrayList;
 import java.util.List;

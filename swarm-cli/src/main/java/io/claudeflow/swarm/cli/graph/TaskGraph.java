@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.graph;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.graph.Graph;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.jobs.patch.Candidate;
 import java.util.ArrayList;

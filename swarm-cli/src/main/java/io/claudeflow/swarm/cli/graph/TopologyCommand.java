@@ -3,6 +3,8 @@ package io.claudeflow.swarm.cli.graph;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.graph.MermaidGraph;
+import io.claudeflow.swarm.client.graph.SvgGraph;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

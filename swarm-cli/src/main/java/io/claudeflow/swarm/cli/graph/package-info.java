@@ -1,4 +1,4 @@
-/** Draws graphs: a task's subtasks with their phases, and the topology of a swarm's agents. Pure. */
+/** The commands that show the graph of a task or the topology of a swarm. */
 @NullMarked
 package io.claudeflow.swarm.cli.graph;
 

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.carry.CarryOver;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.up.AutoStart;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.target.DataDirectory;
 import io.claudeflow.swarm.jobs.run.LocalStart;
+import io.claudeflow.swarm.localswarm.carry.CarryOver;
+import io.claudeflow.swarm.localswarm.up.AutoStart;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a local swarm for a job, and gives a new SwarmCluster the models and the memory of the SwarmCluster whose place it has taken. */

@@ -3,6 +3,8 @@ package io.claudeflow.swarm.cli.logs;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.logs.StoredLogs;
+import io.claudeflow.swarm.client.logs.TaskLog;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.client.task.Templates;

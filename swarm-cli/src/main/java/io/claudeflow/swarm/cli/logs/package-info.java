@@ -1,7 +1,4 @@
-/**
- * Logs of pods, and the output of tasks in them. Several pods are read concurrently, each on a virtual thread; the terminal gets whole
- * lines.
- */
+/** The commands that print the logs of pods and the output of tasks. */
 @NullMarked
 package io.claudeflow.swarm.cli.logs;
 

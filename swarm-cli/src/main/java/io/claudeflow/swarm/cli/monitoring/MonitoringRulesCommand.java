@@ -6,8 +6,7 @@ import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.operator.cluster.adapter.monitoring.MonitoringSettings;
-import io.claudeflow.swarm.operator.cluster.adapter.monitoring.SwarmRules;
+import io.claudeflow.swarm.spec.monitoring.SwarmRules;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,7 +23,7 @@ public final class MonitoringRulesCommand implements Callable<Integer> {
     private ServiceOptions where = new ServiceOptions();
 
     @Option(names = "--runbook-url", paramLabel = "URL", description = "The URL of docs/operating/alerts.md; each alert links to it.")
-    private String runbooks = MonitoringSettings.RUNBOOKS;
+    private String runbooks = SwarmRules.RUNBOOKS;
 
     public MonitoringRulesCommand(CommandContext context) {
         this.context = context;

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.cli.resource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.cli.carry.CarryOver;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.input.InputOptions;
@@ -17,6 +16,7 @@ import io.claudeflow.swarm.jobs.models.ModelSetting;
 import io.claudeflow.swarm.jobs.submit.InputRequest;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.localswarm.carry.CarryOver;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

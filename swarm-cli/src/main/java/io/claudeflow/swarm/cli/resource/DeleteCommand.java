@@ -8,6 +8,8 @@ import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.kube.PagedList;
+import io.claudeflow.swarm.client.resource.Deletion;
+import io.claudeflow.swarm.client.resource.Selection;
 import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.ErrorCode;

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Age;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.resource.Selection;
 import io.claudeflow.swarm.client.yaml.Documents;
 import java.time.Clock;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.kube.PagedList;
 import io.claudeflow.swarm.client.kube.Table;
+import io.claudeflow.swarm.client.resource.Selection;
 import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -5,6 +5,8 @@ import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.resource.ResourceWords;
+import io.claudeflow.swarm.client.resource.Selection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeWatch;
 import io.claudeflow.swarm.client.kube.Table;
+import io.claudeflow.swarm.client.resource.Selection;
 import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.cli.status;
 
-import io.claudeflow.swarm.cli.task.history.TaskRow;
 import io.claudeflow.swarm.cli.task.history.TaskTable;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Paint;
@@ -10,11 +9,13 @@ import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.kube.PagedList;
+import io.claudeflow.swarm.client.resource.ConditionSeverity;
 import io.claudeflow.swarm.client.task.Interrupted;
 import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.Templates;
+import io.claudeflow.swarm.jobs.history.TaskRow;
 import io.claudeflow.swarm.jobs.models.ModelList;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -2,10 +2,10 @@ package io.claudeflow.swarm.cli.status;
 
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.history.History;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.jobs.history.History;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.time.Clock;

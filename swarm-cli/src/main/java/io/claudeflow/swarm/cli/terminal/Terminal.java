@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.cli.terminal;
 
-import io.claudeflow.swarm.client.caller.Listener;
+import io.claudeflow.swarm.client.logs.LogSink;
 import java.io.Console;
 import java.io.File;
 import java.io.FileDescriptor;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * Standard output and standard error. Results go to {@code out}, messages to {@code err}. Any thread may write; each call writes whole
  * lines and flushes.
  */
-public final class Terminal implements Listener {
+public final class Terminal implements LogSink {
     /**
      * Set by the launcher if standard output is a terminal: {@code ROWS COLUMNS}, and a third word if the launcher has already printed a
      * first line.
@@ -136,6 +136,7 @@ public final class Terminal implements Listener {
     }
 
     /** Writes a line of the result. */
+    @Override
     public synchronized void line(String text) {
         clear();
         out.append(text).append('\n');
@@ -150,6 +151,7 @@ public final class Terminal implements Listener {
     }
 
     /** Writes bytes of the result unchanged. */
+    @Override
     public synchronized void bytes(byte[] data, int length) {
         clear();
         out.write(data, 0, length);
@@ -194,6 +196,7 @@ public final class Terminal implements Listener {
     }
 
     /** Whether the reader of standard output has closed it, for example {@code head}. */
+    @Override
     public boolean closed() {
         return out.checkError();
     }

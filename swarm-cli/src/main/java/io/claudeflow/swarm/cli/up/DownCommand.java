@@ -3,7 +3,9 @@ package io.claudeflow.swarm.cli.up;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.SwarmOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.client.caller.Age;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.localswarm.up.SwarmShutdown;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,7 +27,12 @@ public final class DownCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        new SwarmShutdown(swarm.data(context), context).run(timeout);
+        var data = swarm.data(context);
+        var outcome = new SwarmShutdown(data, context).run(timeout)
+                .map(took -> "has stopped after " + Age.waited(took) + ".\nIts state is kept. To start it again:\n  "
+                        + context.command() + " up" + data.option())
+                .orElse("has already stopped. Its state is kept.");
+        context.terminal().line("the swarm in " + data.path() + " " + outcome);
         return ExitCode.OK;
     }
 }

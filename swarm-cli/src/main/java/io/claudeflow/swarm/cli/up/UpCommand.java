@@ -6,6 +6,8 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.target.Lifetime;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import io.claudeflow.swarm.local.kubelet.Isolation;
+import io.claudeflow.swarm.localswarm.up.LocalSwarm;
+import io.claudeflow.swarm.localswarm.up.UpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,7 +29,6 @@ public final class UpCommand implements Callable<Integer> {
     private static final String DEFAULT_API_SERVER = "embedded";
 
     private final CommandContext context;
-    private final String mainClass;
     @Mixin
     private SwarmOptions swarm = new SwarmOptions();
     @Option(names = {"-f",
@@ -56,10 +57,8 @@ public final class UpCommand implements Callable<Integer> {
     @Option(names = "--resume", hidden = true, arity = "1")
     private boolean resume = true;
 
-    /** {@code mainClass} is the main class of a background process. */
-    public UpCommand(CommandContext context, String mainClass) {
+    public UpCommand(CommandContext context) {
         this.context = context;
-        this.mainClass = mainClass;
     }
 
     @Override
@@ -67,18 +66,8 @@ public final class UpCommand implements Callable<Integer> {
         var limit = timeout == null && detach ? Duration.ofMinutes(5) : timeout;
         var request = new UpRequest(files, swarm.data(context), isolation, apiServer, limit, monitoring,
                 idleTimeout == null ? lifetime : Lifetime.UNTIL_IDLE, idleTimeout, resume);
-        if (serve) {
-            return new Foreground(context, request).serve();
-        }
-        var manifests = Foreground.files(context, request);
-        var takenOver = new Takeover(context, request).run(manifests, detach);
-        if (takenOver.isPresent()) {
-            return takenOver.getAsInt();
-        }
-        DataFolder.requireFree(request.data());
-        return detach
-                ? new Detached(context, request, mainClass).run(manifests)
-                : new Foreground(context, request).run(manifests);
+        var local = new LocalSwarm(context, request, new StartupPrinter(context, request.data()));
+        return serve ? local.serve() : local.up(detach);
     }
 
     private static <E extends Enum<E>> E word(String value, E[] allowed) {

@@ -1,7 +1,4 @@
-/**
- * {@code swarm up} and {@code swarm down}: start the local cluster with everything that a swarm needs, in this process or in the
- * background, and stop it. Blocking; independent installation steps run on virtual threads.
- */
+/** The commands that start and stop a local swarm, and what they print. The module local-swarm does the work. */
 @NullMarked
 package io.claudeflow.swarm.cli.up;
 

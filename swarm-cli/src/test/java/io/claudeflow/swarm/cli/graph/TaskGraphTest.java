@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.claudeflow.swarm.client.graph.Graph;
+import io.claudeflow.swarm.client.graph.MermaidGraph;
+import io.claudeflow.swarm.client.graph.SvgGraph;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.cli.CapturedShell;
-import io.claudeflow.swarm.cli.image.ImageTable;
 import io.claudeflow.swarm.client.target.RunRecord;
+import io.claudeflow.swarm.localswarm.image.ImageTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

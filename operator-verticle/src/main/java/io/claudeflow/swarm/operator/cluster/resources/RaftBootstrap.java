@@ -3,7 +3,7 @@ package io.claudeflow.swarm.operator.cluster.resources;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.mesh.hivemind.HivemindVariables;
 import io.claudeflow.swarm.operator.shared.spec.BackupSettings;
-import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
+import io.claudeflow.swarm.spec.ClusterDefaults;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

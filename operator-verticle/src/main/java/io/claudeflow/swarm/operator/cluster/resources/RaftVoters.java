@@ -4,7 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
-import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
+import io.claudeflow.swarm.spec.ClusterDefaults;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.claudeflow.swarm.mesh.backup.BackupPart;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.cluster.resources.RaftBootstrap;
 import io.claudeflow.swarm.operator.shared.spec.BackupSettings;
-import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
+import io.claudeflow.swarm.spec.ClusterDefaults;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;

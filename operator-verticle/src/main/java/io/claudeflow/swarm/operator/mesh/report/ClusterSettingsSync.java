@@ -16,7 +16,7 @@ import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.ledger.InitialSyncGate;
 import io.claudeflow.swarm.operator.shared.spec.AgentTypeAllocation;
-import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
+import io.claudeflow.swarm.spec.ClusterDefaults;
 import io.claudeflow.swarm.spec.LanguageModels;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -27,7 +27,7 @@ import io.claudeflow.swarm.operator.shared.adapter.kube.ReadAfterWriteCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReconcileTriggers;
 import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
-import io.claudeflow.swarm.operator.shared.spec.ClusterDefaults;
+import io.claudeflow.swarm.spec.ClusterDefaults;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;

@@ -1,10 +1,12 @@
 package io.claudeflow.swarm.cli.task.history;
 
 import io.claudeflow.swarm.cli.terminal.Columns;
-import io.claudeflow.swarm.cli.terminal.Line;
 import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Age;
+import io.claudeflow.swarm.client.caller.Line;
+import io.claudeflow.swarm.jobs.history.JobSummary;
+import io.claudeflow.swarm.jobs.history.TaskRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-/** Lists the tasks of a swarm, however they were submitted. */
+/** Prints the history of tasks as a table. */
 @NullMarked
 package io.claudeflow.swarm.cli.task.history;
 

@@ -3,11 +3,12 @@ package io.claudeflow.swarm.cli.task.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.cli.terminal.Line;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Line;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.kube.PagedList;
 import io.claudeflow.swarm.client.yaml.ManifestReader;
+import io.claudeflow.swarm.jobs.history.History;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

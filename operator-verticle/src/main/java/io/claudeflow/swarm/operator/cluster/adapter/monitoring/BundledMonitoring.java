@@ -2,6 +2,8 @@ package io.claudeflow.swarm.operator.cluster.adapter.monitoring;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.spec.monitoring.Dashboards;
+import io.claudeflow.swarm.spec.monitoring.SwarmRules;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.cluster.adapter.monitoring;
 
 import io.claudeflow.swarm.kit.config.Settings;
 import io.claudeflow.swarm.operator.shared.identity.OperatorVariables;
+import io.claudeflow.swarm.spec.monitoring.SwarmRules;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -13,8 +14,6 @@ import java.util.Map;
  * @param local    whether the swarms run on one machine, where it is normal to have no Prometheus
  */
 public record MonitoringSettings(Map<String, String> labels, String runbooks, boolean local) {
-    public static final String RUNBOOKS = "docs/operating/alerts.md";
-
     public MonitoringSettings {
         labels = Map.copyOf(labels);
     }
@@ -22,7 +21,8 @@ public record MonitoringSettings(Map<String, String> labels, String runbooks, bo
     public static MonitoringSettings from(Settings settings) {
         return new MonitoringSettings(
                 settings.optional(OperatorVariables.MONITORING_LABELS, Map.of(), MonitoringSettings::labels),
-                settings.optional(OperatorVariables.RUNBOOK_URL, RUNBOOKS, MonitoringSettings::runbooks),
+                settings.optional(OperatorVariables.RUNBOOK_URL, SwarmRules.RUNBOOKS,
+                        MonitoringSettings::runbooks),
                 settings.flag(OperatorVariables.LOCAL, false));
     }
 

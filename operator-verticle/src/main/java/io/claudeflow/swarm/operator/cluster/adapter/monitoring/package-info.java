@@ -1,4 +1,4 @@
-/** Writes a swarm's alert rules and dashboards in the formats of Prometheus and Grafana, and keeps their objects. */
+/** Keeps the objects that hold a swarm's alert rules and dashboards. */
 @NullMarked
 package io.claudeflow.swarm.operator.cluster.adapter.monitoring;
 

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.MonitoringSpec;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.operator.Golden;
-import io.claudeflow.swarm.operator.cluster.monitoring.PromQl;
+import io.claudeflow.swarm.spec.monitoring.PromQl;
+import io.claudeflow.swarm.spec.monitoring.SwarmRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +46,7 @@ class SwarmRulesTest {
                 .put("topology", "mesh")
                 .putObject("monitoring")
                 .set("alertRules", Json.MAPPER.valueToTree(own));
-        return SwarmRules.of(cluster, MonitoringSettings.RUNBOOKS);
+        return SwarmRules.of(cluster, SwarmRules.RUNBOOKS);
     }
 
     private static SwarmRules rulesOf(List<String> expressions) {
@@ -63,7 +65,8 @@ class SwarmRulesTest {
         var rules = rules(Stream
                 .concat(ofTheGuide("hivemind-cluster.yaml"), ofTheGuide("infra-automation-cluster.yaml"))
                 .toList());
-        var cases = Templates.read("alerts.test.yaml");
+        var cases = KubernetesClients.JSON.unmarshal(SwarmRulesTest.class.getResourceAsStream("alerts.test.yaml"),
+                JsonNode.class);
         assertEquals(rules.file().findValuesAsText("alert"), cases.findValuesAsText("alert"));
         var file = Json.MAPPER.createObjectNode().put("evaluation_interval", "30s");
         file.putArray("rule_files").add("rules.json");
@@ -100,7 +103,7 @@ class SwarmRulesTest {
 
     @Test
     void everyDefaultRuleLinksToItsRemedy() throws IOException {
-        var page = Files.readString(Path.of("..", MonitoringSettings.RUNBOOKS)).toLowerCase(Locale.ROOT);
+        var page = Files.readString(Path.of("..", SwarmRules.RUNBOOKS)).toLowerCase(Locale.ROOT);
         for (var link : rulesOf(List.of("up")).file().findValuesAsText("runbook_url")) {
             assertTrue(page.contains("# " + link.substring(link.indexOf('#') + 1).replace('-', ' ') + "\n"), link);
         }

@@ -1,5 +1,0 @@
-/** Gives a SwarmCluster of the user's own what the automatic one has gathered. */
-@NullMarked
-package io.claudeflow.swarm.cli.carry;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Says which program each image runs, for the local kubelet. */
-@NullMarked
-package io.claudeflow.swarm.cli.image;
-
-import org.jspecify.annotations.NullMarked;
