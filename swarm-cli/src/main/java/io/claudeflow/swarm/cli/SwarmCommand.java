@@ -20,6 +20,7 @@ import io.claudeflow.swarm.cli.decision.DecisionWatchCommand;
 import io.claudeflow.swarm.cli.graph.TaskGraphCommand;
 import io.claudeflow.swarm.cli.graph.TopologyCommand;
 import io.claudeflow.swarm.cli.job.ExtractCommand;
+import io.claudeflow.swarm.cli.job.ExtractHelp;
 import io.claudeflow.swarm.cli.job.FixCommand;
 import io.claudeflow.swarm.cli.job.FixHelp;
 import io.claudeflow.swarm.cli.job.TaskRetryCommand;
@@ -103,13 +104,13 @@ final class SwarmCommand extends CommandGroup {
     static Map<String, Supplier<Object>> verbs(CommandContext context) {
         var commands = new LinkedHashMap<String, Supplier<Object>>();
         commands.put("fix", () -> FixHelp.of(new FixCommand(context)));
-        commands.put("extract", () -> new ExtractCommand(context));
+        commands.put("extract", () -> ExtractHelp.of(new ExtractCommand(context)));
         commands.put("task", () -> CommandGroup.of(
                 "Submit, list, follow, correct, retry, draw, approve, cancel, keep and delete tasks, and download their files.",
                 SubmitHelp.of(new TaskSubmitCommand(context)), new TaskWaitCommand(context),
                 new TaskListCommand(context),
                 new TaskItemsCommand(context), new TaskCorrectCommand(context),
-                new TaskLogsCommand(context), new TaskRetryCommand(context),
+                new TaskLogsCommand(context), new TaskRetryCommand(context).withHelp(),
                 new TaskContinueCommand(context), new TaskDiffCommand(context), new TaskDownloadCommand(context),
                 new TaskBorrowCommand(context), new TaskGraphCommand(context), new TaskChatCommand(context),
                 new TaskApprovalCommand.Approve(context), new TaskApprovalCommand.Reject(context),

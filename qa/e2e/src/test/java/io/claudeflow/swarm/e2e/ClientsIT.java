@@ -85,6 +85,13 @@ class ClientsIT {
     }
 
     @Nested
+    class ExtractLibrary extends ExtractLibraryScenarios {
+        ExtractLibrary(LocalSwarm swarm, @TempDir Path folder) {
+            super(clients, swarm, folder);
+        }
+    }
+
+    @Nested
     class Documents extends DocumentScenarios {
         Documents() {
             super(clients);

@@ -116,8 +116,7 @@ final class TableEndpoints {
         var warnings = new ArrayList<String>();
         // Storing may add to the runs, which other requests are reading.
         var results = loaded.results();
-        var own = new ItemResults(results.runs().stream().<JsonNode>map(JsonNode::deepCopy).toList(), results.columns(),
-                results.semicolons(), results.jsonAnswers(), results.typedRows(), results.schemas(), results.explode());
+        var own = results.with(results.runs().stream().<JsonNode>map(JsonNode::deepCopy).toList(), results.typedRows());
         var _ = swarm.on(
                 () -> TaskCorrections.store(loaded.task(), own, edits, memory(), swarm.api().person(), warnings::add),
                 "memory");

@@ -2,19 +2,24 @@ package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.submit.PromptOptions;
+import io.claudeflow.swarm.cli.task.submit.TableOptions;
+import io.claudeflow.swarm.cli.task.table.AnswerTable;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.jobs.run.JobRunner;
-import io.claudeflow.swarm.jobs.submit.Submission;
+import io.claudeflow.swarm.jobs.extract.ExtractJob;
+import io.claudeflow.swarm.jobs.extract.ExtractOutcome;
+import io.claudeflow.swarm.jobs.extract.ExtractReport;
+import io.claudeflow.swarm.jobs.extract.ExtractRequest;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
+import io.claudeflow.swarm.jobs.table.items.ItemList;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code swarm extract}. */
 @Command(name = "extract", sortOptions = false, customSynopsis = "swarm extract INPUT… --fields FIELDS [OPTIONS]", description = {
@@ -26,14 +31,25 @@ import picocli.CommandLine.Option;
         "0:every item has its answer", "1:an item has failed, and the table has the others",
         "other:as for 'swarm task submit', which also has the rarer options"})
 public final class ExtractCommand implements Callable<Integer> {
-    private static final int MAX_ITEMS_WITHOUT_QUESTION = 100;
-    private static final int SAMPLE_ITEMS = 5;
-
     private final CommandContext context;
-    @Mixin
-    private ExtractJob job = new ExtractJob();
+    @Parameters(arity = "1..*", paramLabel = "INPUT", description = "Folders, zip files, patterns and files (PDF, scans, office, mail, text) give a row for each document. One .csv, .tsv, .xlsx or .jsonl file gives one for each of its rows.")
+    private List<String> inputs = List.of();
+    @Option(names = "--fields", paramLabel = "FIELDS", description = "The columns, as NAME or NAME:TYPE. Types: text (default), number, integer, boolean, date, or a choice such as paid|open. A value that the model computes has a type such as 'derived number', and is not looked up. NAME[](FIELDS) is a list, with a row for each element. A missing value stays empty.")
+    private @Nullable String fields;
+    @Option(names = "--split", description = "A file has several records, such as invoices, and each gets a row.")
+    private boolean split;
+    @Option(names = "--each", description = "Read a single table as one document.")
+    private boolean each;
+    @Option(names = "--rows", description = "Read the file as a table, whatever its name.")
+    private boolean rows;
+    @Option(names = "--items-per-task", hidden = true)
+    private int itemsPerTask = ItemList.MAX_ITEMS;
     @Option(names = {"-y", "--yes"}, description = "With more than 100 items, skip the sample and the question.")
     private boolean yes;
+    @Mixin
+    private PromptOptions prompt = new PromptOptions();
+    @Mixin
+    private TableOptions table = new TableOptions();
     @Mixin
     private JobOptions options = new JobOptions();
 
@@ -43,72 +59,43 @@ public final class ExtractCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        try (var runner = options.runner(context); var input = read()) {
-            var terminal = context.terminal();
+        var terminal = context.terminal();
+        var request = request();
+        try (var runner = options.runner(context); var job = ExtractJob.of(request, context)) {
             if (options.dryRun) {
-                options.preview(input.firstTask(input.widestLimits()), terminal);
-                int parts = input.items().cut(input.widestLimits()).size();
-                if (parts > 1) {
-                    terminal.say("It is the first of at least " + parts + " tasks, which share one budget.");
+                options.preview(job.firstTask(), terminal);
+                if (job.leastTasks() > 1) {
+                    terminal.say("It is the first of at least " + job.leastTasks() + " tasks, which share one budget.");
                 }
                 return ExitCode.OK;
             }
-            var limits = input.limits(runner, terminal);
-            boolean oneTask = input.items().cut(limits).size() == 1;
-            int count = input.items().count();
-            if (count > MAX_ITEMS_WITHOUT_QUESTION && !yes && terminal.canAsk()) {
-                // After Ctrl-C, a sample would pay again for items that the first task is working on.
-                var unfinished = oneTask ? Optional.<String>empty() : TableJob.unfinished(context, runner, input);
-                var running = unfinished.isPresent()
-                        ? unfinished
-                        : runner.findRunning(ExtractJob.labelSelector(input.question()));
-                terminal.say(running
-                        .map(task -> task
-                                + " has these fields, and has not ended. If it has the same items, this command goes on with it.")
-                        .orElse("A sample of " + SAMPLE_ITEMS + " items runs first; --yes skips it."));
-                int exitCode = running.isPresent()
-                        ? ExitCode.OK
-                        : runSample(runner, oneTask
-                                ? input.firstTask(limits)
-                                : input.question().withItems(input.items().sample(SAMPLE_ITEMS, limits)), count);
-                if (!terminal.confirm("Go on with all " + count + " items?")) {
-                    terminal.say(
-                            "No file was written. " + running.map(task -> "To stop the task: swarm task cancel " + task)
-                                    .orElse("The answers of the sample are kept."));
-                    return exitCode;
-                }
-            }
             var ending = new WaitCommand(context).with("--output",
-                    job.output.equals(TableFile.STANDARD_OUTPUT) ? null : Path.of(job.output));
-            // Only the same command can submit the further parts of rows that came from a pipe.
-            boolean resumable = oneTask || !input.isPiped(context);
-            runner.jobs().hint(task -> resumable ? options.waitCommand(task, ending, context) : "");
-            var ended = oneTask
-                    ? TableWait.run(context, runner, input.firstTask(limits), options.waitTimeout)
-                    : TableJob.run(context, runner, input, limits, options.waitTimeout);
-            return options.finish(TableWait.report(ended, terminal.warnings()), context);
+                    request.output().equals(TableFile.STANDARD_OUTPUT) ? null : table.output.path());
+            runner.jobs().hint(task -> options.waitCommand(task, ending, context));
+            return switch (job.run(runner, new AnswerTable(terminal, true), options.waitTimeout)) {
+                case ExtractOutcome.Ended ended -> options.finish(ExtractReport.of(ended, terminal.warnings()), context);
+                case ExtractOutcome.Declined declined -> declined.exitCode();
+            };
         }
     }
 
-    private ExtractInput read() throws InterruptedException, IOException {
-        var prompt = new PromptOptions();
-        prompt.prompt = job.prompt;
-        job.prompt = prompt.text(null, context);
-        return job.read(context, _ -> {});
-    }
-
-    /** A sample prints its rows, and lacks the label of the tasks that have all items. */
-    private int runSample(JobRunner runner, Submission submission, int allItems) throws InterruptedException {
-        var sample = submission.with(request -> {
-            request.labels = Map.of();
-            request.items.sample = SAMPLE_ITEMS;
-            request.items.sampleOf = allItems;
-            request.items.output = TableFile.STANDARD_OUTPUT;
-        });
-        // Only the same command goes on from a sample to the table.
-        runner.jobs().hint(_ -> "");
-        var ended = TableWait.run(context, runner, sample, options.waitTimeout);
-        runner.jobs().forget(Objects.requireNonNull(ended.task().resource()));
-        return ended.exitCode();
+    private ExtractRequest request() {
+        var request = new ExtractRequest.Builder();
+        request.inputs = inputs;
+        request.fields = fields;
+        request.split = split;
+        request.each = each;
+        request.rows = rows;
+        request.itemsPerTask = itemsPerTask;
+        request.yes = yes;
+        request.prompt = prompt.text(null, context);
+        request.tokens = prompt.budget.tokens;
+        request.maxCost = prompt.budget.maxCost;
+        request.schema = table.readSchema(context);
+        request.output = Objects.requireNonNullElse(table.output.file, TableFile.STANDARD_OUTPUT);
+        request.explode = table.list.explode;
+        request.sheet = table.sheet;
+        request.sources = table.sources;
+        return request.build();
     }
 }

@@ -80,8 +80,8 @@ public final class FixCommand implements Callable<Integer> {
         request.check = check;
         request.atOnce = atOnce;
         request.prompt = prompt.text(patch.stdin, context);
-        request.tokens = prompt.tokens;
-        request.maxCost = prompt.maxCost;
+        request.tokens = prompt.budget.tokens;
+        request.maxCost = prompt.budget.maxCost;
         request.turns = patch.turns;
         request.candidates = patch.candidates;
         request.noPatchReview = patch.noPatchReview;

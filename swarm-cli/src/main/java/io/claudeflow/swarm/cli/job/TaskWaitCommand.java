@@ -5,6 +5,8 @@ import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
+import io.claudeflow.swarm.cli.task.table.AnswerTable;
+import io.claudeflow.swarm.cli.task.table.OutputOption;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.target.RunRecord;
@@ -12,6 +14,8 @@ import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskFolder;
 import io.claudeflow.swarm.client.task.Tasks;
+import io.claudeflow.swarm.jobs.extract.ExtractJob;
+import io.claudeflow.swarm.jobs.extract.ExtractReport;
 import io.claudeflow.swarm.jobs.fix.FixDelivery;
 import io.claudeflow.swarm.jobs.fix.FixJob;
 import io.claudeflow.swarm.jobs.run.JobRunner;
@@ -45,9 +49,8 @@ public final class TaskWaitCommand implements Callable<Integer> {
     @Option(names = "--wait-timeout", paramLabel = "TIME", description = "Maximum time to wait for the task. Default: no limit.", converter = DurationConverter.class)
     private @Nullable Duration timeout;
 
-    @Option(names = "--output", paramLabel = "FILE", description = "Write the table of the items to this .csv, .xlsx or .jsonl file.")
-    private @Nullable Path output;
-
+    @Mixin
+    private OutputOption output = new OutputOption();
     @Option(names = "--patch", description = "End as 'swarm fix' does, with the patch.")
     private boolean patch;
 
@@ -66,7 +69,8 @@ public final class TaskWaitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var table = output == null ? null : new TableFile(context.resolve(output));
+        var path = output.path();
+        var table = path == null ? null : new TableFile(context.resolve(path));
         if (report != null) {
             Usage.requireWritable("--report", context.resolve(report));
         }
@@ -109,7 +113,7 @@ public final class TaskWaitCommand implements Callable<Integer> {
         var ending = new WaitCommand(context).with("--patch", fixes && root == null)
                 .with("--folder", root)
                 .with("--apply", apply)
-                .with("--output", output)
+                .with("--output", output.path())
                 .with("--report", report);
         try (var runner = new JobRunner(context, SwarmSource.running(where.selection()))) {
             runner.jobs().hint(_ -> ending.of(task) + api.selection(task.namespace()));
@@ -118,9 +122,9 @@ public final class TaskWaitCommand implements Callable<Integer> {
                         .deliver(FixJob.follow(runner, task.name(), root, timeout));
                 return JobOptions.finish(delivered.report(terminal.warnings()), report, context);
             }
-            var ended = TableWait.follow(context, runner, task.name(), null,
-                    table == null ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : table, timeout);
-            return JobOptions.finish(TableWait.report(ended, terminal.warnings()), report, context);
+            var ended = ExtractJob.follow(runner, task.name(), Objects.requireNonNullElse(table, TableFile.NONE),
+                    new AnswerTable(terminal, true), timeout);
+            return JobOptions.finish(ExtractReport.of(ended, terminal.warnings()), report, context);
         }
     }
 }

@@ -3,14 +3,16 @@ package io.claudeflow.swarm.cli.mcp;
 import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.cli.job.ExtractDocuments;
-import io.claudeflow.swarm.cli.job.ExtractJob;
 import io.claudeflow.swarm.cli.job.ModelOptions;
 import io.claudeflow.swarm.cli.job.PatchPrinter;
-import io.claudeflow.swarm.cli.job.TableWait;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.cli.task.table.AnswerTable;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.target.SwarmSelection;
+import io.claudeflow.swarm.jobs.extract.ExtractJob;
+import io.claudeflow.swarm.jobs.extract.ExtractReport;
+import io.claudeflow.swarm.jobs.extract.ExtractRequest;
+import io.claudeflow.swarm.jobs.extract.items.ExtractDocuments;
 import io.claudeflow.swarm.jobs.fix.FixDelivery;
 import io.claudeflow.swarm.jobs.fix.FixJob;
 import io.claudeflow.swarm.jobs.fix.FixOutcome;
@@ -19,7 +21,6 @@ import io.claudeflow.swarm.jobs.run.JobReport;
 import io.claudeflow.swarm.jobs.run.JobRunner;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.tables.table.OutputTable;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -120,15 +121,15 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
         var call = new Call("extract", arguments);
         return call.run("output", context -> {
             var name = arguments.text("output");
-            var file = name == null ? new TableFile(Path.of(TableFile.STANDARD_OUTPUT)) : limits.output(name);
+            var file = name == null ? TableFile.NONE : limits.output(name);
             try (var runner = runner(context, arguments, cancelled)) {
                 if (call.task == null) {
-                    try (var input = extractJob(arguments, file).read(context, limits::applyTo)) {
-                        call.task = input.create(runner, context);
+                    try (var job = ExtractJob.confined(extractRequest(arguments, file), context, limits::applyTo)) {
+                        call.task = job.start(runner);
                     }
                 }
-                call.report = TableWait.report(
-                        TableWait.follow(context, runner, call.task, null, file, arguments.timeLeft()),
+                call.report = ExtractReport.of(ExtractJob.follow(runner, call.task, file,
+                        new AnswerTable(context.terminal(), false), arguments.timeLeft()),
                         context.terminal().warnings());
                 summarizeRows(call.report);
                 return call.report.exitCode();
@@ -136,9 +137,9 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
         });
     }
 
-    private ExtractJob extractJob(Arguments arguments, TableFile file) {
+    private ExtractRequest extractRequest(Arguments arguments, TableFile file) {
         require(arguments.has("paths"), "give paths, the documents or the table to read");
-        var job = new ExtractJob();
+        var job = new ExtractRequest.Builder();
         // A dash alone would be standard input.
         job.inputs = arguments.texts("paths").stream().map(path -> path.equals("-") ? "./-" : path).toList();
         job.inputs.forEach(path -> limits.inside("paths", ExtractDocuments.origin(limits.folder(), path)));
@@ -154,7 +155,7 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
         job.sources = arguments.has("sources") ? Boolean.valueOf(arguments.flag("sources")) : null;
         job.tokens = arguments.tokens();
         job.maxCost = arguments.maxCost();
-        return job;
+        return job.build();
     }
 
     /** The table has the cells, so the report keeps only counts, and the first rows that have failed or are to check. */

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits for one task, and tells a listener of its progress and of its end. The caller decides what becomes of the result. Blocks. */
 public final class TaskFollower {
-    private final KubeApi api;
-    private final Listener listener;
-    private final NamedTask.Lookup task;
+    final KubeApi api;
+    final Listener listener;
+    final NamedTask.Lookup task;
     private final boolean brief;
     private final CandidateProgress progress;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();

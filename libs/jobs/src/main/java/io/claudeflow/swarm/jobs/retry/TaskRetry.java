@@ -106,7 +106,7 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         return now;
     }
 
-    /** The swarm takes corrections only from such a copy, which proves the right to create the task. */
+    /** Returns a suspended copy of the task with the corrections. Creating it proves that the person may create such a task. */
     private ObjectNode correctedCopy(KubeObject task) {
         var stored = Tasks.correctedSpec(task);
         var spec = SpecScripts.corrected(manifest == null ? stored : manifest, corrections)
@@ -154,8 +154,6 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
             patch.withObjectProperty("spec").putNull("cancel").putNull("suspend");
         }
         var now = api.patch(path, patch);
-        Usage.require(items.isEmpty() || now.json().at("/spec/rerun").has("items"),
-                "--item: the swarm is of an older release, and retries only the steps that have failed; upgrade it");
         for (int polls = 0; now.number("status.rerun", 0) < number; polls++) {
             if (polls == MAX_POLLS) {
                 throw new SwarmException(ErrorCode.INDETERMINATE,

@@ -53,8 +53,13 @@ public final class FollowedJobs implements AutoCloseable {
     }
 
     /** @param command gives the command that goes on with a task, or an empty text if only the same command does. Default: {@code swarm task wait} */
-    public void hint(Function<KubeObject, String> command) {
+    public void hint(@Nullable Function<KubeObject, String> command) {
         hint = command;
+    }
+
+    /** Returns the present hint, or null for the default. */
+    public @Nullable Function<KubeObject, String> hint() {
+        return hint;
     }
 
     /** A new task with these annotations saves {@link #follow} a request. */

@@ -15,14 +15,6 @@ final class ItemOptions {
     private List<String> texts = List.of();
     @Option(names = "--rows", paramLabel = "FILE", description = "Run once for each row of a CSV, TSV, Excel or JSON file, which it gets as a JSON object. The result is that table with the answers.")
     private @Nullable String rows;
-    @Option(names = "--sheet", paramLabel = "NAME", description = "With --rows: the sheet of an .xlsx workbook, by its name or number. It is needed if several sheets have rows.")
-    private @Nullable String sheet;
-    @Option(names = "--output", paramLabel = "FILE", description = "Wait, and write the table of the items to this .csv, .xlsx or .jsonl file; - prints it.")
-    private @Nullable String output;
-    @Option(names = "--explode", paramLabel = "FIELD", description = "The table gets one row for each element of this array of the answers, which may be a path such as orders.lines; . if the answer is the array.")
-    private @Nullable String explode;
-    @Option(names = "--sources", negatable = true, description = "Look each value of an answer up in its document or row, without a model. The table says where it was found, and marks the cells to check.")
-    private @Nullable Boolean sources;
     @Option(names = "--combine", paramLabel = "PROMPT", description = "Answer this question over the names and answers of all items. That answer is the task's result.")
     private @Nullable String combine;
     @Option(names = "--raw", description = "With --each: a model gets HTML, RTF and mail files unchanged, instead of their text.")
@@ -43,10 +35,6 @@ final class ItemOptions {
         items.isolate = isolate;
         items.texts = texts;
         items.rows = rows;
-        items.sheet = sheet;
-        items.output = output;
-        items.explode = explode;
-        items.sources = sources;
         items.combine = combine;
         items.raw = raw;
         items.cut = cut;

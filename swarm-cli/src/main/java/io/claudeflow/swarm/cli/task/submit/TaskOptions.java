@@ -21,6 +21,8 @@ final class TaskOptions {
     @Mixin
     private ItemOptions items = new ItemOptions();
     @Mixin
+    private TableOptions table = new TableOptions();
+    @Mixin
     private RepositoryOptions repositories = new RepositoryOptions();
 
     private List<String> names = List.of();
@@ -30,8 +32,6 @@ final class TaskOptions {
     private List<String> tools = List.of();
     @Option(names = "--approve", paramLabel = "TOOL", description = "Each call of this tool waits for 'swarm task approve'; may be repeated.")
     private List<String> approve = List.of();
-    @Option(names = "--answer", paramLabel = "FILE", description = "The JSON Schema that the answer to the prompt has to fit.")
-    private @Nullable String schemaFile;
     @Option(names = "--check", paramLabel = "SCRIPT", description = "Has to succeed for a candidate to count. It gets $ANSWER, and a copy of the inputs with that candidate's changes.")
     private @Nullable String check;
     @Option(names = "--no-baseline", description = "Run the check only on the candidates' patches, for a check with side effects. No patch is then proven.")
@@ -68,9 +68,9 @@ final class TaskOptions {
     TaskRequest.Builder read(CommandContext context) {
         var request = new TaskRequest.Builder();
         request.model.prompt = prompt.text(patch.stdin, context);
-        request.model.tokens = prompt.tokens;
-        request.model.maxCost = prompt.maxCost;
-        request.model.schema = PromptOptions.readSchema(schemaFile, context);
+        request.model.tokens = prompt.budget.tokens;
+        request.model.maxCost = prompt.budget.maxCost;
+        request.model.schema = table.readSchema(context);
         request.model.names = names;
         request.model.tools = tools;
         request.model.approve = approve;
@@ -92,6 +92,10 @@ final class TaskOptions {
         request.inputs = inputs.request().toBuilder();
         patch.fill(request);
         items.fill(request.items);
+        request.items.output = table.output.file;
+        request.items.explode = table.list.explode;
+        request.items.sheet = table.sheet;
+        request.items.sources = table.sources;
         repositories.fill(request.repositories);
         return request;
     }

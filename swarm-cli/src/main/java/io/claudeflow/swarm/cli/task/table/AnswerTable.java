@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.task.table;
 
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.jobs.table.results.TableRecipient;
 import io.claudeflow.swarm.tables.table.CsvWriter;
 import io.claudeflow.swarm.tables.table.OutputTable;
 import java.util.ArrayList;
@@ -9,24 +10,27 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Prints a table of answers on standard output. */
-public final class AnswerTable {
+/**
+ * Prints a table of answers on standard output. A pipe or a file gets CSV.
+ *
+ * @param aligned whether a screen gets aligned columns instead of CSV
+ */
+public record AnswerTable(Terminal terminal, boolean aligned) implements TableRecipient {
     private static final Set<String> REMARKS = Set.of("error", "warning");
     private static final int MAX_REMARKS = 10;
 
-    private AnswerTable() {}
-
-    /** Prints aligned columns on a terminal, and CSV into a pipe. */
-    public static void print(OutputTable table, String task, Terminal terminal) {
-        if (terminal.interactive()) {
-            printAligned(table, task, terminal);
+    @Override
+    public boolean take(OutputTable table, String task) {
+        if (aligned && terminal.interactive()) {
+            printAligned(table, task);
         } else {
             CsvWriter.lines(table).forEach(terminal::line);
         }
+        return terminal.redirected();
     }
 
     /** Errors and warnings are sentences, so they follow the table instead of taking its room. */
-    private static void printAligned(OutputTable table, String task, Terminal terminal) {
+    private void printAligned(OutputTable table, String task) {
         var shown = IntStream.range(0, table.headings().size())
                 .filter(at -> !isRemark(table, at)
                         && !(table.inputColumns() == 0 && table.headings().get(at).equals("phase")))

@@ -1,29 +1,17 @@
 package io.claudeflow.swarm.cli.task.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.caller.Usage;
-import io.claudeflow.swarm.client.task.Services;
-import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.jobs.corrections.Answers;
-import io.claudeflow.swarm.jobs.corrections.Edit;
 import io.claudeflow.swarm.jobs.table.results.EditRequest;
-import io.claudeflow.swarm.jobs.table.results.ResultLoader;
-import io.claudeflow.swarm.jobs.table.results.TableParts;
-import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
-import io.claudeflow.swarm.jobs.table.results.TaskRuns;
-import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
+import io.claudeflow.swarm.jobs.table.results.ItemEdits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,29 +64,16 @@ public final class TaskCorrectCommand implements Callable<Integer> {
         var requests = requests();
         var terminal = context.terminal();
         try (var api = where.api(context)) {
-            var named = where.working(api, name);
-            var items = requests.stream().map(EditRequest::item).collect(Collectors.toSet());
-            var ofParts = TablePart.of(named.resource()).isEmpty()
-                    ? null
-                    : TableParts.selected(api, named, run -> items.contains(run.path("item").asText()), terminal);
-            var runs = ofParts != null
-                    ? ofParts.runs()
-                    : TaskRuns.runs(api, named, subtask == null ? Map.of() : Map.of("subtask", subtask));
-            var task = TaskRuns.withSubmitter(api, named, runs);
-            TaskCorrections.requireOwn(task, api.person());
-            try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
-                var results = ofParts != null ? ofParts : ResultLoader.uncorrected(task, runs, memory, terminal::warn);
-                var stored = TaskCorrections.store(task, results, edits(requests, runs), memory.get(), api.person(),
-                        terminal::warn);
-                terminal.say(stored.isEmpty()
-                        ? "Nothing has changed."
-                        : "Stored: " + stored.summary() + ". To get the table: swarm task items " + task.name()
-                                + " --output FILE" + api.selection(task.swarm().namespace()));
-                if (json) {
-                    var report = stored.addCounts(JsonNodeFactory.instance.objectNode());
-                    terminal.warnings().forEach(report.putArray("warnings")::add);
-                    terminal.line(Answers.text(report));
-                }
+            var task = where.working(api, name);
+            var stored = new ItemEdits(requests, subtask).store(api, task, terminal);
+            terminal.say(stored.isEmpty()
+                    ? "Nothing has changed."
+                    : "Stored: " + stored.summary() + ". To get the table: swarm task items " + task.name()
+                            + " --output FILE" + api.selection(task.swarm().namespace()));
+            if (json) {
+                var report = stored.addCounts(JsonNodeFactory.instance.objectNode());
+                terminal.warnings().forEach(report.putArray("warnings")::add);
+                terminal.line(Answers.text(report));
             }
         }
         return ExitCode.OK;
@@ -115,23 +90,5 @@ public final class TaskCorrectCommand implements Callable<Integer> {
         Usage.require(item != null, "name the item with --item, or give many with --from");
         Usage.require(confirm || undo || !words.isEmpty(), "give FIELD=VALUE, --confirm or --undo");
         return List.of(EditRequest.of(String.valueOf(item), words, confirm, undo));
-    }
-
-    private List<Edit> edits(List<EditRequest> requests, List<JsonNode> runs) {
-        var byItem = IntStream.range(0, runs.size())
-                .filter(at -> runs.get(at).has("item"))
-                .boxed()
-                .collect(Collectors.groupingBy(at -> runs.get(at).path("item").asText()));
-        var edits = new ArrayList<Edit>();
-        for (var request : requests) {
-            var found = byItem.getOrDefault(request.item(), List.of());
-            var item = Phrases.printable(request.item());
-            Usage.require(!found.isEmpty(),
-                    request.origin() + name + " has no item " + item + "; see: swarm task items " + name);
-            Usage.require(found.size() == 1, request.origin() + "several subtasks have the item " + item
-                    + "; choose one with --subtask");
-            edits.addAll(request.edits(found.getFirst(), runs.get(found.getFirst())));
-        }
-        return edits;
     }
 }

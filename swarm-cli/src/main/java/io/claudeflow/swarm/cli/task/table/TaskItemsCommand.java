@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.task.table;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
@@ -8,24 +9,20 @@ import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.Services;
-import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.jobs.patch.Candidate;
-import io.claudeflow.swarm.jobs.table.answers.Explode;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
-import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.results.RepositoryRows;
-import io.claudeflow.swarm.jobs.table.results.RowsToCheck;
+import io.claudeflow.swarm.jobs.table.results.TableExport;
 import io.claudeflow.swarm.jobs.table.results.TableParts;
 import io.claudeflow.swarm.jobs.table.results.TaskRuns;
-import io.claudeflow.swarm.jobs.table.results.WorkbookRuns;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.tables.table.CsvWriter;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,9 +57,8 @@ public final class TaskItemsCommand implements Callable<Integer> {
         "--output"}, paramLabel = "FORMAT|FILE", description = "table, wide (a table without truncation), json, csv (with a column for each field of JSON results), or a .csv, .xlsx or .jsonl file for that table. Default: table, and csv with --explode.")
     private @Nullable String formatOrFile;
 
-    @Option(names = "--explode", paramLabel = "FIELD", description = "One row for each element of this array of the answers, which may be a path such as orders.lines; . if the answer is the array, and '' for one row for each item. Default: as the task was submitted.")
-    private @Nullable String explode;
-
+    @Mixin
+    private ExplodeOption list = new ExplodeOption();
     private Format output = Format.table;
 
     /** Output formats, spelled as on the command line. */
@@ -80,6 +76,7 @@ public final class TaskItemsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var terminal = context.terminal();
+        var explode = list.explode;
         var target = Objects.requireNonNullElse(formatOrFile, (explode == null ? Format.table : Format.csv).name());
         var file = TableFile.isName(target) ? new TableFile(context.resolve(Path.of(target))) : null;
         output = file != null
@@ -101,14 +98,15 @@ public final class TaskItemsCommand implements Callable<Integer> {
                 return ExitCode.OK;
             }
             if (output == Format.csv) {
-                writeTable(TableParts.whole(api, task, query(), file, terminal), file);
+                new TableExport(query(), explode, file).deliver(api, task, new AnswerTable(terminal, false), terminal);
             } else if (output == Format.json) {
                 terminal.line(Documents.json(JsonNodeFactory.instance.arrayNode()
                         .addAll(TableParts.whole(api, task, query(), null, terminal).runs())));
+                if (query().isEmpty() && terminal.redirected()) {
+                    Jobs.markCollected(api, task, JobLabel.EXTRACT);
+                }
             } else {
-                var runs = TablePart.of(resource).isPresent()
-                        ? TableParts.whole(api, task, query(), null, terminal).runs()
-                        : TaskRuns.corrected(api, task, TaskRuns.runs(api, task, query()), terminal);
+                var runs = TableParts.listed(api, task, query(), terminal);
                 if (runs.isEmpty()) {
                     terminal.say(phase == null ? name + " has no subtasks." : "No item is " + phase + ".");
                 } else {
@@ -117,9 +115,6 @@ public final class TaskItemsCommand implements Callable<Integer> {
                 if (query().isEmpty() && resource != null && TaskStatus.ofResource(resource).hasCandidates()) {
                     printCandidates(api, task);
                 }
-            }
-            if ((output == Format.csv || output == Format.json) && query().isEmpty()) {
-                TableCollection.record(api, task, file, terminal);
             }
         }
         return ExitCode.OK;
@@ -135,23 +130,6 @@ public final class TaskItemsCommand implements Callable<Integer> {
             // The conversations expire before the table does.
             context.terminal().warn("the details of the candidates cannot be read: " + e.getMessage());
         }
-    }
-
-    private void writeTable(ItemResults results, @Nullable TableFile file) {
-        var terminal = context.terminal();
-        var table = (explode == null ? results : results.exploded(new Explode(explode)))
-                .table(terminal::warn);
-        boolean more = false;
-        if (file == null) {
-            CsvWriter.lines(table).forEach(terminal::line);
-        } else {
-            more = file.write(table, WorkbookRuns.storeState(results.runs()), name, terminal);
-        }
-        // A retry would replace the file with all rows, in the form that the task was submitted with.
-        boolean asSubmitted = explode == null && query().isEmpty();
-        RowsToCheck
-                .summary(table, RowsToCheck.taskToRetry(table, results.runs(), name), asSubmitted ? file : null, more)
-                .forEach(terminal::say);
     }
 
     private void printRepositories(KubeApi api, NamedTask task, KubeObject template) throws InterruptedException {

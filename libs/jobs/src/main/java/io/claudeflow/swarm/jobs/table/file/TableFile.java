@@ -29,6 +29,8 @@ import java.util.function.Predicate;
 public record TableFile(Path path, boolean replaces, Predicate<String> redone) {
     /** With this name, a terminal gets aligned columns, and a pipe gets CSV. */
     public static final String STANDARD_OUTPUT = "-";
+    /** Stands for standard output, so the library writes no file. */
+    public static final TableFile NONE = new TableFile(Path.of(STANDARD_OUTPUT));
 
     /** Throws Invalid if the file could not be written, so that this is known before any model is paid. */
     public TableFile {
@@ -86,7 +88,7 @@ public record TableFile(Path path, boolean replaces, Predicate<String> redone) {
     }
 
     /**
-     * Writes the table, unless it is for standard output, which the caller prints. An earlier file stays as it is unless the whole table was written. Throws Invalid, which says how to get the table again.
+     * Writes the table to this file, which must not be standard output. An earlier file stays as it is unless the whole table was written. Throws Invalid, which says how to get the table again.
      *
      * @param store what the store of corrections knows about the items of the table
      * @return whether the file has rows to check that the table does not have
@@ -100,7 +102,7 @@ public record TableFile(Path path, boolean replaces, Predicate<String> redone) {
             listener.warn(path + " was not written, because " + tooLarge.get() + "; the table goes to " + other.path);
             return other.save(table, store, task, listener);
         }
-        return !isStandardOutput() && save(table, store, task, listener);
+        return save(table, store, task, listener);
     }
 
     private boolean save(OutputTable table, StoreState store, String task, Listener listener) {

@@ -53,7 +53,7 @@ public final class ResultLoader {
         return results;
     }
 
-    public static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories, Consumer<String> warnings)
+    static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories, Consumer<String> warnings)
             throws InterruptedException {
         var results = completed(task, runs, memories, warnings);
         UnreadMarks.add(runs, !results.schemas().isEmpty());

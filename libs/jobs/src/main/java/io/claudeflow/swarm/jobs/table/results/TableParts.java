@@ -3,11 +3,9 @@ package io.claudeflow.swarm.jobs.table.results;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
-import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.TablePart;
@@ -18,7 +16,6 @@ import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.tables.table.OutputTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -41,9 +38,6 @@ public final class TableParts {
     private @Nullable NamedTask first;
     private ItemResults form = new ItemResults(List.of(), Map.of(), false, true);
     private boolean hasDuplicates;
-
-    /** @param summary the lines about the rows to check */
-    public record Written(List<JsonNode> runs, OutputTable table, List<String> summary) {}
 
     /** @param file the file that will get the table; null if the caller only asks for the results */
     public TableParts(@Nullable TableFile file, Listener listener) {
@@ -68,8 +62,16 @@ public final class TableParts {
         return table.results(api);
     }
 
+    /** Returns the runs of that table for a list. They have their corrections, but long results may be shortened. */
+    public static List<JsonNode> listed(KubeApi api, NamedTask task, Map<String, String> query, Listener listener)
+            throws InterruptedException {
+        return TablePart.of(task.resource()).isPresent()
+                ? whole(api, task, query, null, listener).runs()
+                : TaskRuns.corrected(api, task, TaskRuns.runs(api, task, query), listener);
+    }
+
     /** Returns only some runs of that table, with the digests of their items and without corrections. */
-    public static ItemResults selected(KubeApi api, NamedTask task, Predicate<JsonNode> wanted, Listener listener)
+    static ItemResults selected(KubeApi api, NamedTask task, Predicate<JsonNode> wanted, Listener listener)
             throws InterruptedException {
         var table = new TableParts(null, listener);
         for (var part : tasks(api, task, null, listener)) {
@@ -144,18 +146,10 @@ public final class TableParts {
         runs.addAll(results.runs());
     }
 
-    /** Call it once, after at least one {@link #add}. */
-    public Written write(KubeApi api) throws InterruptedException {
-        var target = Objects.requireNonNull(file);
-        var results = results(api);
-        var table = results.table(listener::warn);
-        var selection = api.selection(first().swarm().namespace());
-        boolean more = target.write(table, WorkbookRuns.storeState(results.runs()), first().name() + selection, listener);
-        if (!target.isStandardOutput()) {
-            Jobs.markCollected(api, first(), JobLabel.EXTRACT);
-        }
-        return new Written(runs, table, RowsToCheck.summary(table,
-                RowsToCheck.taskToRetry(table, runs, first().name()) + selection, target, more));
+    /** Delivers the whole table. Call this method once, after at least one {@link #add}. */
+    public DeliveredTable deliver(KubeApi api, TableRecipient recipient) throws InterruptedException {
+        var table = results(api).table(listener::warn);
+        return DeliveredTable.of(api, first(), runs, table, file, recipient, listener);
     }
 
     private ItemResults results(KubeApi api) throws InterruptedException {

@@ -105,7 +105,7 @@ public final class TaskRuns {
     }
 
     /** Like {@link #whole}, but for a person without corrections it returns the runs as they are listed, and reads nothing else. */
-    public static List<JsonNode> corrected(KubeApi api, NamedTask named, List<JsonNode> runs, Listener listener)
+    static List<JsonNode> corrected(KubeApi api, NamedTask named, List<JsonNode> runs, Listener listener)
             throws InterruptedException {
         var task = withSubmitter(api, named, runs);
         try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
@@ -120,7 +120,7 @@ public final class TaskRuns {
         }
     }
 
-    public static NamedTask withSubmitter(KubeApi api, NamedTask task, List<JsonNode> runs) throws InterruptedException {
+    static NamedTask withSubmitter(KubeApi api, NamedTask task, List<JsonNode> runs) throws InterruptedException {
         if (task.resource() != null || runs.stream().noneMatch(run -> run.has("item"))) {
             return task;
         }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the update of a workbook has to know about the runs of a table, beside their values. */
-public final class WorkbookRuns {
+final class WorkbookRuns {
     /** The field of a run for which a retry has asked for a new answer. */
     private static final String REDONE = "redone";
     private static final String OF_SCRIPT = "ofScript";
@@ -39,7 +39,7 @@ public final class WorkbookRuns {
         }
     }
 
-    public static StoreState storeState(List<JsonNode> runs) {
+    static StoreState storeState(List<JsonNode> runs) {
         var retracted = new HashSet<String>();
         var redone = new HashSet<String>();
         boolean stored = true;
