@@ -18,7 +18,6 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>workspace</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>local-swarm</artifactId></dependency>
-    <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>voting</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-spec</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>tables</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>jobs</artifactId></dependency>
@@ -48,6 +47,10 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
           <ignoreUnusedRuntime>true</ignoreUnusedRuntime>
+          <!-- Only tests name these, but the test scope would remove them from the package, where the libraries need them. -->
+          <ignoredNonTestScopedDependencies>
+            <dependency>com.fasterxml.jackson.core:jackson-core</dependency><dependency>org.yaml:snakeyaml</dependency>
+          </ignoredNonTestScopedDependencies>
           <!-- The SDK for MCP returns its types, in the version that it brings. -->
           <ignoredUsedUndeclaredDependencies><dependency>io.projectreactor</dependency></ignoredUsedUndeclaredDependencies>
         </configuration>

@@ -3,16 +3,13 @@ package io.claudeflow.swarm.localswarm.up;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.kube.KubeApi;
-import io.claudeflow.swarm.client.kube.KubeObject;
-import io.claudeflow.swarm.client.kube.PagedList;
+import io.claudeflow.swarm.client.kube.SwarmObjects;
 import io.claudeflow.swarm.client.target.DataDirectory;
 import io.claudeflow.swarm.client.target.KubeTarget;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.DiskReserve;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -46,22 +43,17 @@ public record DiskWatch(Path data, LongSupplier freeBytes, BooleanSupplier holds
 
     private static boolean holdsTasksBack(DataDirectory data) {
         try (var api = KubeApi.open(KubeTarget.local(data))) {
-            return list(api, "swarmclusters")
+            return SwarmObjects.list(api, null, "swarmclusters")
                     .stream()
                     .flatMap(cluster -> cluster.condition("Ready").stream())
                     .anyMatch(ready -> ready.reason().equals("Full"))
-                    && list(api, "swarmtasks")
+                    && SwarmObjects.list(api, null, "swarmtasks")
                             .stream()
                             .anyMatch(task -> task.text("status.phase").equals("Pending")
                                     && task.text("spec.schedule.cron").isEmpty());
         } catch (SwarmException e) {
             return false;
         }
-    }
-
-    private static List<KubeObject> list(KubeApi api, String plural) {
-        return KubeObject
-                .itemsOf(new PagedList(api, "apis/swarm.claudeflow.io/v1alpha1/" + plural, Map.of()).outlines());
     }
 
     private void awaitStandstill() throws InterruptedException {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.yaml.ManifestReader;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadinessTest {
-    private static KubeObject cluster(long term, String agentsReady, int observed) throws JsonProcessingException {
+    private static KubeObject cluster(long term, String agentsReady, int observed) throws IOException {
         return new KubeObject(new ObjectMapper().readTree(
                 """
                         {"metadata":{"name":"a","namespace":"n","uid":"u","generation":2},
@@ -27,7 +27,7 @@ class ReadinessTest {
     }
 
     @Test
-    void aNewClusterIsReadyWhenItSaysSo() throws JsonProcessingException {
+    void aNewClusterIsReadyWhenItSaysSo() throws IOException {
         var readiness = new Readiness(Map.of());
         assertTrue(readiness.ready(cluster(1, "True", 2)));
         assertFalse(readiness.ready(cluster(1, "False", 2)));
@@ -35,7 +35,7 @@ class ReadinessTest {
     }
 
     @Test
-    void whatTheRunBeforeLeftDoesNotCount() throws JsonProcessingException {
+    void whatTheRunBeforeLeftDoesNotCount() throws IOException {
         var readiness = new Readiness(Map.of("u", 4L));
         assertFalse(readiness.ready(cluster(4, "True", 2)));
         assertTrue(readiness.ready(cluster(5, "True", 2)));
@@ -44,7 +44,7 @@ class ReadinessTest {
     }
 
     @Test
-    void aClusterThatWasCreatedAgainOrHasLostItsLedgerBecomesReady() throws JsonProcessingException {
+    void aClusterThatWasCreatedAgainOrHasLostItsLedgerBecomesReady() throws IOException {
         assertTrue(new Readiness(Map.of("deleted", 1L)).ready(cluster(1, "True", 2)));
         assertTrue(new Readiness(Map.of("u", 4L)).ready(cluster(1, "True", 2)));
     }
@@ -60,7 +60,7 @@ class ReadinessTest {
     }
 
     @Test
-    void aStartSaysWhatItWaitsFor() throws JsonProcessingException {
+    void aStartSaysWhatItWaitsFor() throws IOException {
         var board = new Board(new Readiness(Map.of("u", 4L)), Instant.EPOCH);
         assertEquals(List.of("no pod of the operator is ready"), board.unready(List.of()));
         assertEquals(List.of("n/a: not there yet"), board.unready(List.of("n/a")));

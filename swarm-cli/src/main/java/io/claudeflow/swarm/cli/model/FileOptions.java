@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.series.SeriesFile;
 import io.claudeflow.swarm.tables.table.CsvOptions;
 import io.claudeflow.swarm.tables.table.CsvTable;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.service.NeuralClient;
+import io.claudeflow.swarm.tables.series.SeriesFile;
 import io.claudeflow.swarm.tables.table.CsvTable;
 import java.time.Duration;
 import java.util.List;

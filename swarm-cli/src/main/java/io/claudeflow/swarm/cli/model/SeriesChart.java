@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.tables.series.SeriesFile;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.model;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.tables.series.SeriesFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.Supplier;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.yaml.Documents;
+import io.claudeflow.swarm.tables.series.SeriesFile;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.claudeflow.swarm.client.caller.Age;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
-import io.claudeflow.swarm.client.kube.PagedList;
+import io.claudeflow.swarm.client.kube.SwarmObjects;
 import io.claudeflow.swarm.client.resource.ConditionSeverity;
 import io.claudeflow.swarm.client.task.Interrupted;
 import io.claudeflow.swarm.client.task.Jobs;
@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** Data of the screen of {@code swarm status}, read once. */
 public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<KubeObject> tasks,
         List<KubeObject> memories, Clock clock) {
-    private static final String ROOT = "apis/swarm.claudeflow.io/v1alpha1/";
     private static final String PROVIDERS_READY = "ProvidersReady";
     private static final int MAX_NOTES = 20;
     private static final int MAX_REASONS = 5;
@@ -46,31 +45,20 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
 
     /** Reads the data; {@code namespace} null: all namespaces. */
     public static Overview read(KubeApi api, @Nullable String namespace, Clock clock) {
-        return new Overview(list(api, namespace, "swarmclusters"), list(api, namespace, "swarmagents"),
-                list(api, namespace, "swarmtasks"), memories(api, namespace), clock);
+        return new Overview(SwarmObjects.list(api, namespace, "swarmclusters"), SwarmObjects.list(api, namespace, "swarmagents"),
+                SwarmObjects.list(api, namespace, "swarmtasks"), memories(api, namespace), clock);
     }
 
     /** The role {@code view} does not include them. */
     private static List<KubeObject> memories(KubeApi api, @Nullable String namespace) {
         try {
-            return list(api, namespace, "swarmmemories");
+            return SwarmObjects.list(api, namespace, "swarmmemories");
         } catch (SwarmException e) {
             if (e.code().equals(ErrorCode.FORBIDDEN)) {
                 return List.of();
             }
             throw e;
         }
-    }
-
-    /** Outlines of all objects of one of the swarm's kinds; {@code namespace} null: in all namespaces. */
-    public static List<KubeObject> list(KubeApi api, @Nullable String namespace, String plural) {
-        return list(api, namespace, plural, Map.of());
-    }
-
-    public static List<KubeObject> list(KubeApi api, @Nullable String namespace, String plural,
-            Map<String, String> query) {
-        var path = ROOT + (namespace == null ? "" : "namespaces/" + namespace + "/") + plural;
-        return KubeObject.itemsOf(new PagedList(api, path, query).outlines());
     }
 
     /**

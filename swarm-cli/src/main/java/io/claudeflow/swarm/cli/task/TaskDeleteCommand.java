@@ -3,10 +3,10 @@ package io.claudeflow.swarm.cli.task;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.NamespaceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.kube.SwarmObjects;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.Tasks;
@@ -73,7 +73,7 @@ public final class TaskDeleteCommand implements Callable<Integer> {
         try (var api = where.server.open(context)) {
             var tasks = new Tasks(api, where.of(api));
             var candidates = names.isEmpty()
-                    ? Overview.list(api, where.of(api), "swarmtasks", Map.of("labelSelector", selector))
+                    ? SwarmObjects.list(api, where.of(api), "swarmtasks", Map.of("labelSelector", selector))
                             .stream()
                             .filter(task -> !task.json().path("spec").has("schedule"))
                     : names.stream().map(tasks::get);

@@ -8,12 +8,12 @@ import io.claudeflow.swarm.cli.resource.ListPrinter;
 import io.claudeflow.swarm.cli.resource.Output;
 import io.claudeflow.swarm.cli.resource.OutputConverter;
 import io.claudeflow.swarm.cli.resource.WatchPrinter;
-import io.claudeflow.swarm.cli.status.Overview;
 import io.claudeflow.swarm.cli.task.history.TaskTable;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.kube.SwarmObjects;
 import io.claudeflow.swarm.client.resource.Selection;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.jobs.history.History;
@@ -90,9 +90,9 @@ public final class TaskListCommand implements Callable<Integer> {
 
     private int table(KubeApi api, @Nullable String namespace, Predicate<TaskRow> wanted, Instant now)
             throws InterruptedException {
-        var history = new History(Overview.list(api, namespace, "swarmtasks",
+        var history = new History(SwarmObjects.list(api, namespace, "swarmtasks",
                 selector == null ? Map.of() : Map.of("labelSelector", selector)), allNamespaces);
-        var warnings = history.ask(selector == null ? Overview.list(api, namespace, "swarmclusters") : List.of(),
+        var warnings = history.ask(selector == null ? SwarmObjects.list(api, namespace, "swarmclusters") : List.of(),
                 swarm -> Services.hivemind(api, swarm), since);
         var rows = (output == Output.WIDE ? history.rows() : history.rowsWithWholeTables()).stream()
                 .filter(wanted)

@@ -3,6 +3,8 @@ package io.claudeflow.swarm.cli.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.tables.series.SeriesFile;
+import io.claudeflow.swarm.tables.series.TimeAxis;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import javax.xml.parsers.DocumentBuilderFactory;

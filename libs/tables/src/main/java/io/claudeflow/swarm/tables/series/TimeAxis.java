@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model;
+package io.claudeflow.swarm.tables.series;
 
 import io.claudeflow.swarm.tables.table.Dates;
 import java.math.BigDecimal;

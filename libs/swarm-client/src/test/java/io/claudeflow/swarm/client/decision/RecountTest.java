@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.decision;
+package io.claudeflow.swarm.client.decision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

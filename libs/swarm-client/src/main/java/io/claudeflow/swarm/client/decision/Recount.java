@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.decision;
+package io.claudeflow.swarm.client.decision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model;
+package io.claudeflow.swarm.tables.series;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;

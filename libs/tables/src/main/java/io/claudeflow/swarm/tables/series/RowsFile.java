@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model;
+package io.claudeflow.swarm.tables.series;
 
 import io.claudeflow.swarm.tables.table.CsvTable;
 import java.util.ArrayList;
@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A table as the input of a model. */
-final class RowsFile {
+public final class RowsFile {
     private RowsFile() {}
 
     /**

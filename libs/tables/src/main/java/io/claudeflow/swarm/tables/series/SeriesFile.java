@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model;
+package io.claudeflow.swarm.tables.series;
 
 import io.claudeflow.swarm.tables.table.CsvTable;
 import io.claudeflow.swarm.tables.table.Dates;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.cli.model;
+package io.claudeflow.swarm.tables.series;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
