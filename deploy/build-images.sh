@@ -78,7 +78,7 @@ prepare_context() {
     sed 's/:onnxruntime:/:onnxruntime_gpu:/' "$list" >"$work/list"
     mv "$work/list" "$list"
   fi
-  cp "$root"/k8s/images/{train,inject,neural-or-gateway} "$app"
+  cp "$root"/k8s/images/{train,inject} "$app"
   cp "$root/k8s/images/Dockerfile" "$context"
   grep -e --add-opens "$lib/jvm.args" | cat - "$root/k8s/images/jvm.args" >"$app/jvm.args"
   (cd "$app" && printf '/app/%s\n' libs/* | LC_ALL=C sort | paste -s -d : -) >"$app/classpath"

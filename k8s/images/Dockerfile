@@ -50,8 +50,10 @@ ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath"
 FROM memory-gateway AS memory-member
 ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath", "io.claudeflow.swarm.memory.adapter.hazelcast.member.Main"]
 
+# The model gateway's pods use this image too, with the gateway's main class as their argument.
 FROM memory-gateway AS neural
-ENTRYPOINT ["/app/neural-or-gateway", "java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath"]
+ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-cp", "@/app/classpath"]
+CMD ["io.claudeflow.swarm.neural.Main"]
 
 FROM memory-gateway AS autoscaler
 ENTRYPOINT ["java", "@/app/jvm.args", "@/app/aot.args", "-XX:TieredStopAtLevel=1", "-cp", "@/app/classpath", "io.claudeflow.swarm.autoscaler.Main"]
@@ -64,7 +66,8 @@ RUN for library in libcudart.so.12 libcublas.so.12 libcublasLt.so.12 libcurand.s
       *) echo "The base image lacks $library. Set SWARM_BASE_IMAGE to an Ubuntu with CUDA 12 and cuDNN 9." >&2; exit 1 ;; \
     esac; \
   done
-ENTRYPOINT ["/app/neural-or-gateway", "java", "@/app/jvm.args", "-cp", "@/app/classpath"]
+ENTRYPOINT ["java", "@/app/jvm.args", "-cp", "@/app/classpath"]
+CMD ["io.claudeflow.swarm.neural.Main"]
 
 # The memory's servers, for clusters that cannot get their makers' images.
 FROM system AS redis

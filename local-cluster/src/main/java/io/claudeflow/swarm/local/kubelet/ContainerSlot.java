@@ -261,7 +261,9 @@ final class ContainerSlot {
                     .map(text -> EnvironmentVariables.expand(text, environment))
                     .map(text -> image instanceof Image.Program ? node.addresses().resolve(pod, text) : text)
                     .toList();
-            begin(image, arguments, environment, root, downward, probes);
+            var named = image.namedBy(arguments).orElse(null);
+            begin(named == null ? image : named, named == null ? arguments : List.of(), environment, root, downward,
+                    probes);
             node.events().normal(downward.pod(), field(), "Started", "Started container " + name());
             return null;
         } catch (MissingDependency | IOException e) {

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.config.Environment;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -13,18 +14,20 @@ public sealed interface Image {
      * One of the swarm's own services.
      *
      * @param verticle     creates its verticle, for {@link Isolation#THREAD}
-     * @param mainClass    names its main class, for {@link Isolation#PROCESS}
+     * @param mainClass    its main class, for {@link Isolation#PROCESS}
      * @param jvmArguments JVM arguments other than the heap size, for {@link Isolation#PROCESS}
+     * @param others       further services of the same image; a container starts one of them by naming its main class as the only argument
      */
-    record Service(Function<Environment, ServiceVerticle> verticle, Function<Environment, String> mainClass,
-            List<String> jvmArguments) implements Image {
+    record Service(Function<Environment, ServiceVerticle> verticle, String mainClass, List<String> jvmArguments,
+            List<Service> others) implements Image {
         public Service {
             jvmArguments = List.copyOf(jvmArguments);
+            others = List.copyOf(others);
         }
 
         /** An image that has only one main class. */
         public Service(Function<Environment, ServiceVerticle> verticle, String mainClass, List<String> jvmArguments) {
-            this(verticle, _ -> mainClass, jvmArguments);
+            this(verticle, mainClass, jvmArguments, List.of());
         }
     }
 
@@ -45,6 +48,13 @@ public sealed interface Image {
     /** Whether the image can be started with this container command: none, or the name of its program. */
     default boolean starts(List<String> command) {
         return command.isEmpty() || this instanceof Program program && command.equals(List.of(program.name()));
+    }
+
+    /** Returns the further service of this image whose main class is the container's only argument. */
+    default Optional<Service> namedBy(List<String> arguments) {
+        return this instanceof Service service
+                ? service.others().stream().filter(other -> arguments.equals(List.of(other.mainClass()))).findAny()
+                : Optional.empty();
     }
 
     /** The repository of an image reference {@code host:port/name:tag@sha256:…}, without tag and digest, and for Docker Hub in its short form. */

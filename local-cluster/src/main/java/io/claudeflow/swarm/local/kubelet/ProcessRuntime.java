@@ -94,7 +94,7 @@ final class ProcessRuntime implements ContainerRuntime {
         command.add("-Dsun.net.inetaddr.negative.ttl=0");
         command.add("-cp");
         command.add(java.classpath());
-        command.add(service.mainClass().apply(new Environment(start.environment(), start.mountRoot())));
+        command.add(service.mainClass());
         command.addAll(start.arguments());
         return command;
     }

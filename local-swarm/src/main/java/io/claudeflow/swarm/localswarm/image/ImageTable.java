@@ -3,7 +3,6 @@ package io.claudeflow.swarm.localswarm.image;
 import io.claudeflow.swarm.autoscaler.AutoscalerVerticle;
 import io.claudeflow.swarm.gateway.ModelGatewayVerticle;
 import io.claudeflow.swarm.hivemind.HivemindVerticle;
-import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.SearchPath;
@@ -11,7 +10,6 @@ import io.claudeflow.swarm.local.kubelet.Image;
 import io.claudeflow.swarm.localswarm.image.agent.LocalAgent;
 import io.claudeflow.swarm.memory.MemoryGatewayVerticle;
 import io.claudeflow.swarm.memory.adapter.hazelcast.member.MemberVerticle;
-import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.neural.NeuralVerticle;
 import io.claudeflow.swarm.operator.BackupVerticle;
@@ -27,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import redis.embedded.core.ExecutableProvider;
@@ -71,7 +68,10 @@ public final class ImageTable {
                 MemoryBackend.HAZELCAST.server().repository(),
                 new Image.Service(MemberVerticle::new,
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
-                "claudeflow/swarm-neural", neuralOrGateway(jvm),
+                "claudeflow/swarm-neural",
+                new Image.Service(NeuralVerticle::orDownload, io.claudeflow.swarm.neural.Main.class.getName(), jvm,
+                        List.of(new Image.Service(ModelGatewayVerticle::new,
+                                io.claudeflow.swarm.gateway.Main.class.getName(), jvm))),
                 "claudeflow/swarm-autoscaler",
                 new Image.Service(AutoscalerVerticle::new, io.claudeflow.swarm.autoscaler.Main.class.getName(),
                         jvm),
@@ -101,17 +101,6 @@ public final class ImageTable {
                 .removeAll(Set.of("claudeflow/swarm-operator", "claudeflow/swarm-agent", "claudeflow/swarm-neural",
                         "claudeflow/swarm-autoscaler", Image.repository(Images.LLAMA_SERVER)));
         return stores;
-    }
-
-    /** Chooses by the same variable as the entry point of the real image, {@code k8s/images/neural-or-gateway}. */
-    private static Image neuralOrGateway(List<String> jvm) {
-        Predicate<Environment> isGateway = pod -> pod.variables().containsKey(LlmVariables.GATEWAY);
-        return new Image.Service(
-                pod -> isGateway.test(pod) ? new ModelGatewayVerticle(pod) : NeuralVerticle.orDownload(pod),
-                pod -> isGateway.test(pod)
-                        ? io.claudeflow.swarm.gateway.Main.class.getName()
-                        : io.claudeflow.swarm.neural.Main.class.getName(),
-                jvm);
     }
 
     /** The Redis from a Maven artifact, extracted at the first start, or again when the file is gone, and moved out of the temporary folder, where a killed swarm would leave it. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.SearchPath;
 import io.claudeflow.swarm.local.kubelet.Image;
@@ -16,7 +15,6 @@ import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -45,9 +43,7 @@ class ImageTableTest {
                 .filter(Image.Service.class::isInstance)
                 .map(Image.Service.class::cast)
                 .forEach(image -> assertAll(
-                        () -> Class
-                                .forName(image.mainClass().apply(Environment.of(Map.of())), false,
-                                        getClass().getClassLoader())
+                        () -> Class.forName(image.mainClass(), false, getClass().getClassLoader())
                                 .getMethod("main", String[].class)));
     }
 

@@ -7,59 +7,48 @@ import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.process.SearchPath;
 import io.claudeflow.swarm.local.kubelet.Image;
 import io.claudeflow.swarm.localswarm.image.agent.LocalAgent;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
-/** The image swarm-neural starts the same program on a cluster and in a local swarm. */
+/** The image swarm-neural starts the same programs on a cluster and in a local swarm. */
 class NeuralImageTest {
-    private static final Path ENTRY_POINT = Path.of("../k8s/images/neural-or-gateway");
-    private static final String GATEWAY = "io.claudeflow.swarm.gateway.Main";
-    private static final String NEURAL = "io.claudeflow.swarm.neural.Main";
-
-    record Pod(Map<String, String> variables, String mainClass, String verticle) {}
-
-    /** The gateway's variable is written out, because released operators set it under this name. */
-    static Stream<Pod> pods() {
-        return Stream.of(new Pod(Map.of("NEURAL_GATEWAY", "{\"models\": {}}"), GATEWAY, "ModelGatewayVerticle"),
-                new Pod(Map.of("NEURAL_GATEWAY", ""), GATEWAY, "ModelGatewayVerticle"),
-                new Pod(Map.of(), NEURAL, "NeuralVerticle"),
-                new Pod(Map.of(LlmVariables.GATEWAY_URL, "http://gateway"), NEURAL, "NeuralVerticle"),
-                new Pod(Map.of(LlmVariables.SOURCE, "http://models/a.gguf"), NEURAL, "DownloadVerticle"));
-    }
-
-    /** The shell stands in for Java. It has to keep the process ID, because only that process gets the kubelet's SIGTERM. */
-    @ParameterizedTest
-    @MethodSource("pods")
-    void theEntryPointBecomesItsCommandWithTheMainClass(Pod pod) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(ENTRY_POINT.toString(), "sh", "-c", "printf '%s\\n' $$ \"$@\"", "java",
-                "-Dname=two words").redirectErrorStream(true);
-        builder.environment().keySet().retainAll(List.of("PATH"));
-        builder.environment().putAll(pod.variables());
-
-        var process = builder.start();
-
-        assertEquals(List.of(String.valueOf(process.pid()), "-Dname=two words", pod.mainClass()),
-                process.inputReader().lines().toList());
-        assertEquals(0, process.waitFor());
-    }
-
-    @ParameterizedTest
-    @MethodSource("pods")
-    void aLocalSwarmMakesTheSameChoice(Pod pod) {
-        var image = assertInstanceOf(Image.Service.class,
+    private static Image.Service image() {
+        return assertInstanceOf(Image.Service.class,
                 ImageTable
                         .of(new LocalAgent("/w", "/bin", "/home"), new SearchPath(List.of()), Path.of("unused"),
                                 List.of())
                         .get("claudeflow/swarm-neural"));
-        var environment = Environment.of(pod.variables());
+    }
 
-        assertEquals(pod.mainClass(), image.mainClass().apply(environment));
-        assertEquals(pod.verticle(), image.verticle().apply(environment).getClass().getSimpleName());
+    private static String verticle(Image.Service service, Map<String, String> variables) {
+        return service.verticle().apply(Environment.of(variables)).getClass().getSimpleName();
+    }
+
+    @Test
+    void withoutAnArgumentItStartsTheNeuralService() throws IOException {
+        var defaults = Files.readAllLines(Path.of("../k8s/images/Dockerfile"))
+                .stream()
+                .filter(line -> line.startsWith("CMD "))
+                .toList();
+
+        assertEquals(Collections.nCopies(2, "CMD [\"" + image().mainClass() + "\"]"), defaults, "with and without GPU");
+        assertEquals(Optional.empty(), image().namedBy(List.of()));
+        assertEquals("NeuralVerticle", verticle(image(), Map.of()));
+        assertEquals("DownloadVerticle", verticle(image(), Map.of(LlmVariables.SOURCE, "http://models/a.gguf")));
+    }
+
+    @Test
+    void theOperatorsArgumentStartsTheModelGateway() {
+        var gateway = image().namedBy(List.of(GatewayProtocol.MAIN_CLASS)).orElseThrow();
+
+        assertEquals("ModelGatewayVerticle", verticle(gateway, Map.of()));
     }
 }

@@ -21,19 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The edges between services that class files do not show: names in strings and resources, reflection, and shared images. */
 class ServiceEdgesTest {
     private static final Path ROOT = Path.of(System.getProperty("repository.root"));
-    private static final Path IMAGES = ROOT.resolve("k8s/images");
     private static final Pattern PACKAGE_OF_SERVICE = Pattern.compile("io[./]claudeflow[./]swarm[./]("
             + House.SERVICES.stream().map(House.Module::name).collect(Collectors.joining("|")) + ")\\b");
-    private static final Pattern ENTRY_POINT = Pattern
-            .compile(
-                    "(?m)^FROM \\S+ AS (?<image>\\S+)\\n(?:(?!FROM ).*\\n)*?ENTRYPOINT (?<command>\\[\"(?<program>[^\"]+).*)");
-
-    /** @param images targets of the Dockerfile */
-    private record SharedImage(Set<String> images, Set<String> services, String because) {}
-
-    private static final List<SharedImage> SHARED = List.of(new SharedImage(Set.of("neural", "neural-gpu"),
-            Set.of("neural", "gateway"),
-            "operators of all releases start the model gateway with the neural service's image and a variable"));
 
     /** The classes of services that may load a class by its name, with the reason. */
     private static final Map<String, String> LOAD_BY_NAME = Map.of(House.ROOT + ".neural.adapter.onnx.NativeApi",
@@ -68,24 +57,18 @@ class ServiceEdgesTest {
         assertEquals(LOAD_BY_NAME.keySet(), loading);
     }
 
+    /** The operator needs the name of the model gateway's main class, because the gateway shares the image of the neural service. */
     @Test
-    void onlyTheListedImagesStartMoreThanOneService() throws IOException {
-        var listed = new HashMap<String, Set<String>>();
-        SHARED.forEach(shared -> shared.images().forEach(image -> listed.put(image, shared.services())));
-        var found = new HashMap<String, Set<String>>();
-
-        for (var entry : ENTRY_POINT.matcher(Files.readString(IMAGES.resolve("Dockerfile"))).results().toList()) {
-            var program = entry.group("program");
-            var script = program.startsWith("/app/")
-                    ? Files.readString(IMAGES.resolve(program.substring("/app/".length())))
-                    : "";
-            var started = servicesIn(entry.group("command") + script);
-            if (started.size() > 1) {
-                found.put(entry.group("image"), started);
+    void theContractsNameOnlyTheModelGateway() throws IOException {
+        var named = new HashMap<String, Set<String>>();
+        try (var files = Files.walk(ROOT.resolve("libs/mesh-api/src/main/java"))) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                named.put(file.getFileName().toString(), servicesIn(Files.readString(file)));
             }
         }
+        named.values().removeIf(Set::isEmpty);
 
-        assertEquals(listed, found);
+        assertEquals(Map.of("GatewayProtocol.java", Set.of("gateway")), named);
     }
 
     @Test

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The HTTP API between agents and the model gateway. Scripts use the same paths at their agent. */
 public final class GatewayProtocol {
+    /** The gateway shares the image of the neural service. Its container names this class as its argument. */
+    public static final String MAIN_CLASS = "io.claudeflow.swarm.gateway.Main";
     public static final String PREFIX = "/llm";
     /** The base of the providers' APIs. */
     public static final String MODELS = PREFIX + "/v1";

@@ -4,7 +4,7 @@ package io.claudeflow.swarm.mesh.gateway;
 public final class LlmVariables {
     /** In an agent's pod: its {@link AgentModel} as JSON; absent if the swarm has no language model. */
     public static final String AGENT = "AGENT_LLM";
-    /** In the pods of agents and of the neural service: the base URL of the model gateway; absent if the swarm has no language model. */
+    /** In an agent's pod: the base URL of the model gateway; absent if the swarm has no language model. */
     public static final String GATEWAY_URL = "SWARM_MODEL_GATEWAY_URL";
     /** In the model gateway: the {@link GatewayConfig} as JSON. */
     public static final String GATEWAY = "NEURAL_GATEWAY";

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.PodParts;
@@ -57,6 +58,7 @@ final class ModelGatewayObjects {
         var config = new LanguageModels(cluster.getSpec()).gateway(names);
         var container = PodParts.httpService(Labels.MODEL_GATEWAY, MeshPorts.MODEL_GATEWAY)
                 .withImage(images.neural())
+                .withArgs(GatewayProtocol.MAIN_CLASS)
                 .withImagePullPolicy(images.pullPolicy())
                 .withEnv(PodParts.member(names, cluster.getMetadata().getUid()))
                 .addAllToEnv(PodParts.tracing(cluster.getSpec()))
