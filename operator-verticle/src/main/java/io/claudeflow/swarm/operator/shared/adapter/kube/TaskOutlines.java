@@ -72,6 +72,7 @@ public final class TaskOutlines {
         return true;
     }
 
+    /** Drops the large fields from the status of a task that has ended, and returns whether the task has ended. */
     private static boolean reduceStatus(SwarmTask task) {
         if (!ended(task)) {
             return false;
