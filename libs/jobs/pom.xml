@@ -16,7 +16,6 @@
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>forges</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-client</artifactId></dependency>
     <dependency><groupId>io.claudeflow.swarm</groupId><artifactId>swarm-spec</artifactId></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>test</scope></dependency>

@@ -308,14 +308,16 @@ public final class LanguageModels {
                         .map(problem -> "spec.defaultLanguageModels: " + problem));
     }
 
-    /** The variable that gives an agent its model; none if it has no usable one. */
-    public List<EnvVar> environment(SwarmAgentSpec agent) {
+    /** The model that an agent gets; empty if the agent has no usable model. */
+    public Optional<AgentModel> modelOf(SwarmAgentSpec agent) {
         var pattern = agent.cognitivePattern();
         return resolved(agent).filter(llm -> problemOf(llm).isEmpty())
-                .map(llm -> variable(LlmVariables.AGENT,
-                        model(llm, agent.specialization(), pattern == null ? null : pattern.word())))
-                .stream()
-                .toList();
+                .map(llm -> model(llm, agent.specialization(), pattern == null ? null : pattern.word()));
+    }
+
+    /** The variable that gives an agent its model; none if the agent has no usable model. */
+    public List<EnvVar> environment(SwarmAgentSpec agent) {
+        return modelOf(agent).map(model -> variable(LlmVariables.AGENT, model)).stream().toList();
     }
 
     private AgentModel model(LlmSpec llm, List<String> specialization, @Nullable String pattern) {

@@ -11,12 +11,9 @@ import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.gateway.AgentModel;
-import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
 import io.claudeflow.swarm.spec.ClusterNames;
 import io.claudeflow.swarm.spec.LanguageModels;
-import io.fabric8.kubernetes.api.model.EnvVar;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -85,9 +82,9 @@ public record ModelRollout(KubeApi api, String namespace, String name) {
         if (models.problem().isPresent()) {
             throw new SwarmException(ErrorCode.INVALID, "llm: " + models.problem().get());
         }
-        var config = LanguageModels.variable(LlmVariables.GATEWAY, models.gateway(new ClusterNames(namespace, name)));
+        var config = models.gateway(new ClusterNames(namespace, name));
         var gateways = pods(GATEWAY);
-        if (gateways.isEmpty() || !gateways.stream().allMatch(pod -> runsWith(pod, config, GatewayConfig.class))) {
+        if (gateways.isEmpty() || !gateways.stream().allMatch(pod -> runsWith(pod, LlmVariables.GATEWAY, config))) {
             return Optional.of("Waiting for the model gateway…");
         }
         if (!withDefault && models.local().isEmpty()) {
@@ -98,10 +95,10 @@ public record ModelRollout(KubeApi api, String namespace, String name) {
                 .stream()
                 .filter(agent -> agent.text("status.clusterUid").equals(cluster.uid()))
                 .allMatch(agent -> models
-                        .environment(Json.MAPPER.convertValue(agent.json().path("spec"), SwarmAgentSpec.class))
+                        .modelOf(Json.MAPPER.convertValue(agent.json().path("spec"), SwarmAgentSpec.class))
                         .stream()
-                        .allMatch(variable -> pods.containsKey(agent.text("status.podName"))
-                                && runsWith(pods.get(agent.text("status.podName")), variable, AgentModel.class)));
+                        .allMatch(model -> pods.containsKey(agent.text("status.podName"))
+                                && runsWith(pods.get(agent.text("status.podName")), LlmVariables.AGENT, model)));
         if (withDefault && !agentsDone) {
             return Optional.of("Waiting for the agents, which finish their steps and restart…");
         }
@@ -112,13 +109,16 @@ public record ModelRollout(KubeApi api, String namespace, String name) {
                         : "Waiting: " + ready.message());
     }
 
-    private static boolean runsWith(KubeObject pod, EnvVar variable, Class<?> type) {
+    /** Whether the pod is ready, and that variable has the setting as JSON. */
+    private static boolean runsWith(KubeObject pod, String variable, Record setting) {
+        var type = setting.getClass();
+        var wanted = Json.read(Json.write(setting), type);
         return pod.holds("Ready") && pod.ownContainer("spec.containers")
                 .json()
                 .path("env")
                 .valueStream()
-                .anyMatch(own -> own.path("name").asText().equals(variable.getName())
-                        && Json.read(own.path("value").asText(), type).equals(Json.read(variable.getValue(), type)));
+                .anyMatch(own -> own.path("name").asText().equals(variable)
+                        && Json.read(own.path("value").asText(), type).equals(wanted));
     }
 
     private List<KubeObject> pods(String component) {
