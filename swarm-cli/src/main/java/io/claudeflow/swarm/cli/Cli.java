@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli;
 
+import io.claudeflow.swarm.cli.options.CommandHints;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.caller.ProcessEnd;
 import io.claudeflow.swarm.kit.config.ConfigException;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -11,10 +11,8 @@ import io.claudeflow.swarm.localswarm.up.DiskWatch;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -26,11 +24,6 @@ final class Cli {
     /** Environment variable: if it is set, unexpected failures print their stack trace. */
     static final String TRACE = "SWARM_TRACE";
 
-    /** A command that a message recommends. A group of commands takes no option, so its verb belongs to it. */
-    private static final Pattern COMMAND = Pattern
-            .compile("(: |')swarm ((?:(?:llm|task|memory|decision|knowledge|backup) )?[a-z|]+)");
-    /** Commands that only take the options of a local swarm. */
-    private static final Set<String> LOCAL = Set.of("up", "down");
     /** Commands that may wait for a task. */
     private static final Pattern WAITING = Pattern.compile("swarm (fix|extract|task (submit|wait|retry))");
 
@@ -119,20 +112,6 @@ final class Cli {
         return ExitCode.USAGE;
     }
 
-    /** Completes the commands that a message recommends with the options that selected this swarm, so that people can copy them. */
-    private static String typed(String sentence, CommandContext context, ParseResult typed) {
-        var swarm = option(typed, "--swarm") + option(typed, "--data-dir");
-        var server = swarm + option(typed, "--kubeconfig") + option(typed, "--namespace");
-        return COMMAND.matcher(sentence)
-                .replaceAll(found -> Matcher.quoteReplacement(found.group(1) + context.command()
-                        + " " + found.group(2) + (LOCAL.contains(found.group(2)) ? swarm : server)));
-    }
-
-    private static String option(ParseResult typed, String name) {
-        var option = typed.matchedOption(name);
-        return option == null ? "" : " " + name + " " + Phrases.quoted(option.originalStringValues().getLast());
-    }
-
     private static int failed(CommandContext context, Exception failure, ParseResult typed) {
         var terminal = context.terminal();
         switch (failure) {
@@ -141,7 +120,9 @@ final class Cli {
                 return ExitCode.INTERRUPTED;
             }
             case SwarmException expected -> {
-                typed(expected.getMessage(), context, typed).lines().forEach(line -> terminal.say("swarm: " + line));
+                new CommandHints(context.command(), typed).complete(expected.getMessage())
+                        .lines()
+                        .forEach(line -> terminal.say("swarm: " + line));
                 return ExitCode.of(expected.code());
             }
             case ConfigException config -> {

@@ -160,7 +160,7 @@ final class SwarmCommand extends CommandGroup {
                 new ModelInferCommand(context), new ModelForecastCommand(context), new ModelAnomaliesCommand(context),
                 new ModelTrainCommand(context), new ModelRoundsCommand(context), new ModelRollbackCommand(context),
                 new ModelDeleteCommand(context)));
-        commands.put("mcp", () -> new McpCommand(context, Cli::run));
+        commands.put("mcp", () -> new McpCommand(context));
         commands.put("proxy", () -> new ProxyCommand(context));
         commands.put("token", () -> new TokenCommand(context));
         commands.put("endpoint", () -> new EndpointCommand(context));

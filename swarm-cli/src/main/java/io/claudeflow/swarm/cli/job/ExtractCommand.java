@@ -72,7 +72,7 @@ public final class ExtractCommand implements Callable<Integer> {
             var ending = new WaitCommand(context).with("--output",
                     request.output().equals(TableFile.STANDARD_OUTPUT) ? null : table.output.path());
             runner.jobs().hint(task -> options.waitCommand(task, ending, context));
-            return switch (job.run(runner, new AnswerTable(terminal, true), options.waitTimeout)) {
+            return switch (job.run(runner, new AnswerTable(terminal, true), options.waitTimeout.limit)) {
                 case ExtractOutcome.Ended ended -> options.finish(ExtractReport.of(ended, terminal.warnings()), context);
                 case ExtractOutcome.Declined declined -> declined.exitCode();
             };

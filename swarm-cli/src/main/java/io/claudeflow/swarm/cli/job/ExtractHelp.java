@@ -27,7 +27,7 @@ public final class ExtractHelp {
                 new Shown("--endpoint"),
                 new Shown("--key-env"),
                 new Shown("--context"),
-                new Shown("--swarm"),
+                JobHelp.SWARM,
                 new Shown("--report"),
                 new Shown("--dry-run")));
     }

@@ -63,7 +63,7 @@ public final class FixCommand implements Callable<Integer> {
                     .with("--apply", apply);
             runner.jobs().hint(task -> options.waitCommand(task, ending, context));
             var delivered = new FixDelivery(context, apply, new PatchPrinter(terminal))
-                    .deliver(job.run(runner, options.waitTimeout));
+                    .deliver(job.run(runner, options.waitTimeout.limit));
             return options.finish(delivered.report(terminal.warnings()), context);
         }
     }

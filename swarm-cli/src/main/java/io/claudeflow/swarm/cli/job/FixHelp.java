@@ -30,7 +30,7 @@ public final class FixHelp {
                 new Shown("--endpoint"),
                 new Shown("--key-env"),
                 new Shown("--context"),
-                new Shown("--swarm"),
+                JobHelp.SWARM,
                 new Shown("--report"),
                 new Shown("--dry-run")));
     }

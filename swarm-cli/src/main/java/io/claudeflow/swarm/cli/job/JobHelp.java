@@ -17,6 +17,9 @@ final class JobHelp {
         }
     }
 
+    static final Shown SWARM = new Shown("--swarm",
+            "The local swarm, which starts if needed. Default: local. --data-dir, --kubeconfig, --namespace and --cluster work too.");
+
     private JobHelp() {}
 
     /** Returns the command with these options in its help, in their order. Its other options are hidden. */

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.cli.job;
 
-import io.claudeflow.swarm.cli.options.DurationConverter;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.options.WaitTimeoutOption;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeObject;
-import io.claudeflow.swarm.client.target.SwarmSelection;
 import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.jobs.run.JobReport;
 import io.claudeflow.swarm.jobs.run.JobRunner;
@@ -14,7 +14,6 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -27,37 +26,27 @@ final class JobOptions {
 
     @Mixin
     private ModelOptions model = new ModelOptions();
-    @Option(names = "--swarm", paramLabel = "NAME", description = "The local swarm, which starts if needed. Default: local. --data-dir, --kubeconfig, --namespace and --cluster work too.")
-    private @Nullable String swarm;
-    @Option(names = "--data-dir", hidden = true)
-    private @Nullable Path dataDirectory;
-    @Option(names = "--kubeconfig", hidden = true)
-    private @Nullable Path kubeconfig;
-    @Option(names = {"-n", "--namespace"}, hidden = true)
-    private @Nullable String namespace;
-    @Option(names = "--cluster", hidden = true)
-    private @Nullable String cluster;
+    @Mixin
+    private ServiceOptions where = new ServiceOptions();
     @Option(names = "--report", paramLabel = "FILE", description = "Also write the outcome to this file, as JSON for programs.")
     private @Nullable Path report;
     @Option(names = "--dry-run", description = "Print the SwarmTask, and start nothing.")
     boolean dryRun;
-    @Option(names = "--wait-timeout", hidden = true, converter = DurationConverter.class)
-    @Nullable
-    Duration waitTimeout;
+    @Mixin
+    WaitTimeoutOption waitTimeout = new WaitTimeoutOption();
 
     /** Throws Invalid if the report could not be written, so that this is known before any model is paid. */
     JobRunner runner(CommandContext context) {
         if (report != null) {
             Usage.requireWritable("--report", context.resolve(report));
         }
-        return new JobRunner(context,
-                model.source(context, new SwarmSelection(kubeconfig, swarm, dataDirectory, namespace, cluster), List.of()));
+        return new JobRunner(context, model.source(where.selection(), List.of()));
     }
 
     /** Prints the SwarmTask of a dry run. */
     void preview(Submission submission, Terminal terminal) {
         terminal.text(Documents.yaml(submission.with(task -> {
-            task.cluster = cluster;
+            task.cluster = where.selection().cluster();
             task.model.names = model.typedNames();
         }).preview()));
         terminal.say("This is a dry run, so the task lacks its uploads, borrowed dependencies and tokens for git."
@@ -68,11 +57,12 @@ final class JobOptions {
 
     /** The command that ends the job as this one would have. */
     String waitCommand(KubeObject task, WaitCommand ending, CommandContext context) {
+        var selected = where.selection();
         return ending.with("--report", report == null || context.variable(TEMPORARY_REPORT) != null ? null : report)
-                .with("--swarm", swarm)
-                .with("--data-dir", dataDirectory)
-                .with("--kubeconfig", kubeconfig)
-                .with("--namespace", namespace)
+                .with("--swarm", selected.name())
+                .with("--data-dir", selected.dataDirectory())
+                .with("--kubeconfig", selected.kubeconfig())
+                .with("--namespace", selected.namespace())
                 .of(task);
     }
 

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.llm.ModelArguments;
-import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.submit.ModelNameOption;
 import io.claudeflow.swarm.client.target.SwarmSelection;
 import io.claudeflow.swarm.jobs.models.WantedModel;
 import io.claudeflow.swarm.jobs.run.ModelSwarm;
 import io.claudeflow.swarm.jobs.run.SwarmSource;
+import io.claudeflow.swarm.localswarm.up.JobStart;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,13 +39,13 @@ public final class ModelOptions {
     }
 
     /** @param selected names of the swarm's models that replace the options for one job, and connect nothing; empty: none */
-    public SwarmSource source(CommandContext context, SwarmSelection where, List<String> selected) {
+    public SwarmSource source( SwarmSelection where, List<String> selected) {
         return caller -> {
             // Overlapping calls of the MCP server take turns here.
             synchronized (this) {
                 var wanted = arguments.models();
                 return new ModelSwarm(where, wanted, wanted.isEmpty() ? arguments.contextOfDefault() : null, selected,
-                        data -> new JobStart(context, data)).prepare(caller);
+                        data -> new JobStart(caller, data)).prepare(caller);
             }
         };
     }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Scanner;
 
 /** Prints the patch of {@code swarm fix}: in colour and without binary content on a terminal, and unchanged into a pipe or a file. */
-public record PatchPrinter(Terminal terminal) implements FixDelivery.Recipient {
+record PatchPrinter(Terminal terminal) implements FixDelivery.Recipient {
     private static final int SHOWN_LINES = 2_000;
 
     @Override

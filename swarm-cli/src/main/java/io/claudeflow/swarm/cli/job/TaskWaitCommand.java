@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
-import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.options.WaitTimeoutOption;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.cli.task.table.AnswerTable;
@@ -24,7 +24,6 @@ import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.localswarm.up.AutoStart;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +45,8 @@ public final class TaskWaitCommand implements Callable<Integer> {
     @Parameters(paramLabel = "TASK", description = "Its name or its UID.")
     private String name = "";
 
-    @Option(names = "--wait-timeout", paramLabel = "TIME", description = "Maximum time to wait for the task. Default: no limit.", converter = DurationConverter.class)
-    private @Nullable Duration timeout;
+    @Mixin
+    private WaitTimeoutOption timeout = new WaitTimeoutOption();
 
     @Mixin
     private OutputOption output = new OutputOption();
@@ -90,7 +89,7 @@ public final class TaskWaitCommand implements Callable<Integer> {
             return patch || folder != null || apply || report != null
                     || new Tasks(api, where.namespace(api)).find(name).flatMap(TablePart::of).isPresent()
                             ? endJob(api, table)
-                            : new TaskOutput(api, context.terminal(), null, table).await(where, name, timeout);
+                            : new TaskOutput(api, context.terminal(), null, table).await(where, name, timeout.limit);
         }
     }
 
@@ -119,11 +118,11 @@ public final class TaskWaitCommand implements Callable<Integer> {
             runner.jobs().hint(_ -> ending.of(task) + api.selection(task.namespace()));
             if (fixes) {
                 var delivered = new FixDelivery(context, apply, new PatchPrinter(terminal))
-                        .deliver(FixJob.follow(runner, task.name(), root, timeout));
+                        .deliver(FixJob.follow(runner, task.name(), root, timeout.limit));
                 return JobOptions.finish(delivered.report(terminal.warnings()), report, context);
             }
             var ended = ExtractJob.follow(runner, task.name(), Objects.requireNonNullElse(table, TableFile.NONE),
-                    new AnswerTable(terminal, true), timeout);
+                    new AnswerTable(terminal, true), timeout.limit);
             return JobOptions.finish(ExtractReport.of(ended, terminal.warnings()), report, context);
         }
     }

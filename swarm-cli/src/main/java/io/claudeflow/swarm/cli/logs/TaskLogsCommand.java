@@ -5,9 +5,6 @@ import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.logs.StoredLogs;
 import io.claudeflow.swarm.client.logs.TaskLog;
-import io.claudeflow.swarm.client.task.TablePart;
-import io.claudeflow.swarm.client.task.Tasks;
-import io.claudeflow.swarm.client.task.Templates;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,10 +35,7 @@ public final class TaskLogsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context); var stored = new StoredLogs(api, () -> where.named(api, task))) {
-            var resource = new Tasks(api, where.namespace(api)).find(task).orElse(null);
-            Templates.refuse(resource);
-            TablePart.noteOnLateRows(resource).ifPresent(context.terminal()::say);
-            var log = new TaskLog(api, context.terminal(), task, resource, stored, item, prefix);
+            var log = TaskLog.of(api, where.namespace(api), context.terminal(), task, stored, item, prefix);
             if (follow) {
                 log.follow();
             } else {

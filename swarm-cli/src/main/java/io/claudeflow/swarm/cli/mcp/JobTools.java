@@ -4,9 +4,7 @@ import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.job.ModelOptions;
-import io.claudeflow.swarm.cli.job.PatchPrinter;
-import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.cli.task.table.AnswerTable;
+import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.target.SwarmSelection;
 import io.claudeflow.swarm.jobs.extract.ExtractJob;
@@ -20,7 +18,12 @@ import io.claudeflow.swarm.jobs.fix.FixRequest;
 import io.claudeflow.swarm.jobs.run.JobReport;
 import io.claudeflow.swarm.jobs.run.JobRunner;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
+import io.claudeflow.swarm.jobs.table.results.TableRecipient;
+import io.claudeflow.swarm.tables.table.CsvWriter;
 import io.claudeflow.swarm.tables.table.OutputTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -30,28 +33,28 @@ import org.jspecify.annotations.Nullable;
  * The tools {@code fix} and {@code extract}. A job often takes longer than a call may. The assistant then calls the same tool with the name of the
  * task, so the server keeps no state, and writes a file only during a call that asks for it.
  */
-record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model, AssistantLimits limits) {
+record JobTools(ToolCall.Runner calls, SwarmSelection where, ModelOptions model, AssistantLimits limits) {
     private static final int LISTED_ROWS = 20;
 
-    /** One call of a tool, and what it has reached so far. */
-    private final class Call {
+    /** The job of one call, and how far the call has got with it. */
+    private final class Job {
         private final String tool;
         private final Arguments arguments;
         private @Nullable String task;
         private @Nullable JobReport report;
 
-        Call(String tool, Arguments arguments) {
+        Job(String tool, Arguments arguments) {
             this.tool = tool;
             this.arguments = arguments;
             task = arguments.text("task");
         }
 
         /** @param again the arguments that a further call for the same task has too */
-        SwarmTools.Result run(String again, CapturedCommand.Work work) {
+        SwarmTools.Result run(String again, ToolCall.Work work) {
             var command = tool.equals("fix") ? "task diff TASK" : "task items TASK -o csv";
-            var output = swarm.capture(command, arguments.offset(), context -> {
+            var output = calls.run(command, arguments.offset(), call -> {
                 checkArguments(again);
-                return work.run(context);
+                return work.run(call);
             });
             boolean createdButUnread = report == null && task != null && !arguments.has("task");
             if (output.goesOn() || createdButUnread) {
@@ -76,26 +79,49 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
         }
     }
 
-    private JobRunner runner(CommandContext context, Arguments arguments, CompletableFuture<Void> cancelled) {
-        var runner = new JobRunner(context, model.source(context, where, arguments.texts("models")));
+    /** Makes a trusted patch the result of the call. */
+    private record PatchResult(ToolCall call) implements FixDelivery.Recipient {
+        @Override
+        public boolean isPerson() {
+            return false;
+        }
+
+        @Override
+        public boolean take(Path patch) throws IOException {
+            Files.copy(patch, call.result());
+            return true;
+        }
+    }
+
+    /** Makes a table the result of the call. The assistant may not keep the result, so the job does not expire. */
+    private static TableRecipient csvResult(ToolCall call) {
+        return (table, _) -> {
+            CsvWriter.lines(table).forEach(call::line);
+            return false;
+        };
+    }
+
+    private JobRunner runner(Caller caller, Arguments arguments, CompletableFuture<Void> cancelled) {
+        var runner = new JobRunner(caller, model.source(where, arguments.texts("models")));
         var _ = cancelled.thenRun(runner.jobs()::cancel);
         return runner;
     }
 
     SwarmTools.Result fix(Arguments arguments, CompletableFuture<Void> cancelled) {
-        var call = new Call("fix", arguments);
-        return call.run("apply", context -> {
-            try (var runner = runner(context, arguments, cancelled)) {
-                if (call.task == null) {
+        var job = new Job("fix", arguments);
+        return job.run("apply", call -> {
+            var caller = call.caller();
+            try (var runner = runner(caller, arguments, cancelled)) {
+                if (job.task == null) {
                     require(arguments.has("check"), "give check, the command that has to pass");
-                    call.task = FixJob.confined(fixRequest(arguments), context, limits::applyTo).start(runner);
+                    job.task = FixJob.confined(fixRequest(arguments), caller, limits::applyTo).start(runner);
                 }
-                var outcome = FixJob.follow(runner, call.task, limits.folder(), arguments.timeLeft());
-                call.report = new FixDelivery(context, arguments.flag("apply"), new PatchPrinter(context.terminal()))
+                var outcome = FixJob.follow(runner, job.task, limits.folder(), arguments.timeLeft());
+                job.report = new FixDelivery(caller, arguments.flag("apply"), new PatchResult(call))
                         .deliver(outcome)
-                        .report(context.terminal().warnings());
+                        .report(call.warnings());
                 // The report has the outcome and the model's reason, so the call itself has not failed.
-                return outcome instanceof FixOutcome.NoChanges ? ExitCode.OK : call.report.exitCode();
+                return outcome instanceof FixOutcome.NoChanges || job.report.exitCode() == ExitCode.OK;
             }
         });
     }
@@ -118,21 +144,22 @@ record JobTools(CapturedCommand swarm, SwarmSelection where, ModelOptions model,
     }
 
     SwarmTools.Result extract(Arguments arguments, CompletableFuture<Void> cancelled) {
-        var call = new Call("extract", arguments);
-        return call.run("output", context -> {
+        var job = new Job("extract", arguments);
+        return job.run("output", call -> {
+            var caller = call.caller();
             var name = arguments.text("output");
             var file = name == null ? TableFile.NONE : limits.output(name);
-            try (var runner = runner(context, arguments, cancelled)) {
-                if (call.task == null) {
-                    try (var job = ExtractJob.confined(extractRequest(arguments, file), context, limits::applyTo)) {
-                        call.task = job.start(runner);
+            try (var runner = runner(caller, arguments, cancelled)) {
+                if (job.task == null) {
+                    try (var read = ExtractJob.confined(extractRequest(arguments, file), caller, limits::applyTo)) {
+                        job.task = read.start(runner);
                     }
                 }
-                call.report = ExtractReport.of(ExtractJob.follow(runner, call.task, file,
-                        new AnswerTable(context.terminal(), false), arguments.timeLeft()),
-                        context.terminal().warnings());
-                summarizeRows(call.report);
-                return call.report.exitCode();
+                job.report = ExtractReport.of(ExtractJob.follow(runner, job.task, file,
+                        csvResult(call), arguments.timeLeft()),
+                        call.warnings());
+                summarizeRows(job.report);
+                return job.report.exitCode() == ExitCode.OK;
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.mcp;
 
 import io.claudeflow.swarm.cli.job.ModelOptions;
+import io.claudeflow.swarm.cli.options.CommandHints;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.input.PrivateOptions;
@@ -18,7 +19,6 @@ import picocli.CommandLine.Spec;
     "Let a coding assistant hand work to the swarm, as an MCP server on standard input and output.",
     "Its tasks are sandboxed without the network, name no Secrets, and have a budget. It reads and writes files only below the current folder. --model sets the default of the tools fix and extract."})
 public final class McpCommand implements Callable<Integer> {
-    private final CapturedCommand.Runner commands;
     private final CommandContext context;
 
     @Mixin
@@ -36,25 +36,17 @@ public final class McpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    public McpCommand(CommandContext context, CapturedCommand.Runner commands) {
+    public McpCommand(CommandContext context) {
         this.context = context;
-        this.commands = commands;
     }
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        var options = spec.commandLine()
-                .getParseResult()
-                .matchedOptions()
-                .stream()
-                .filter(option -> !option.longestName()
-                        .matches("--borrow-path|--env|--network|--model|--endpoint|--key-env"))
-                .map(option -> option.longestName() + "=" + option.originalStringValues().getLast())
-                .toList();
         var project = AssistantLimits.inProject(context);
         var limits = new AssistantLimits(project, named, network);
-        var swarm = new CapturedCommand(commands, project, options);
-        new McpServers(new SwarmTools(swarm, where, limits, new JobTools(swarm, where.selection(), model, limits)))
+        var hints = new CommandHints(context.command(), spec.commandLine().getParseResult());
+        var calls = new ToolCall.Runner(project, hints::complete);
+        new McpServers(new SwarmTools(calls, where, limits, new JobTools(calls, where.selection(), model, limits)))
                 .serve(System.in, context.terminal().out());
         return ExitCode.OK;
     }

@@ -1,12 +1,9 @@
 package io.claudeflow.swarm.cli.task;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.client.task.Services;
-import io.claudeflow.swarm.client.task.TablePart;
-import io.claudeflow.swarm.client.task.Tasks;
+import io.claudeflow.swarm.client.task.TaskCancellation;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,25 +26,9 @@ public final class TaskCancelCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var api = where.api(context)) {
-            var tasks = new Tasks(api, where.namespace(api));
             for (var name : names) {
-                var found = tasks.find(name).orElse(null);
-                if (found == null) {
-                    var task = where.named(api, name);
-                    try (var hivemind = Services.hivemind(api, task.swarm())) {
-                        var state = hivemind.post(task.path() + "/cancel", JsonNodeFactory.instance.objectNode());
-                        context.terminal()
-                                .line(name + " is "
-                                        + (state.has("finishedAt") ? state.path("phase").asText() : "being cancelled"));
-                    }
-                } else if (tasks.cancel(name)) {
-                    context.terminal().line("swarmtask.swarm.claudeflow.io/" + name + " cancelled");
-                    TablePart.of(found)
-                            .ifPresent(part -> context.terminal()
-                                    .say("That covers all " + part.count() + " parts of its table."));
-                } else {
-                    context.terminal().say("swarmtask/" + name + " has ended already");
-                }
+                new TaskCancellation(api, where.namespace(api), context.terminal(), context.terminal()::line)
+                        .cancel(name, () -> where.named(api, name));
             }
             return ExitCode.OK;
         }

@@ -8,20 +8,15 @@ import io.claudeflow.swarm.cli.resource.ListPrinter;
 import io.claudeflow.swarm.cli.resource.Output;
 import io.claudeflow.swarm.cli.resource.OutputConverter;
 import io.claudeflow.swarm.cli.resource.WatchPrinter;
-import io.claudeflow.swarm.cli.task.history.TaskTable;
+import io.claudeflow.swarm.cli.task.history.TaskListPrinter;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.caller.Usage;
-import io.claudeflow.swarm.client.kube.KubeApi;
-import io.claudeflow.swarm.client.kube.SwarmObjects;
 import io.claudeflow.swarm.client.resource.Selection;
-import io.claudeflow.swarm.client.task.Services;
-import io.claudeflow.swarm.jobs.history.History;
 import io.claudeflow.swarm.jobs.history.TaskRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +73,8 @@ public final class TaskListCommand implements Callable<Integer> {
                     && (person == null || person.equals(task.submittedBy()));
             var namespace = allNamespaces ? null : where.of(api);
             if (!watch && (output == Output.TABLE || output == Output.WIDE)) {
-                return table(api, namespace, wanted, now);
+                new TaskListPrinter(context.terminal(), namespace, selector, since, output == Output.WIDE).print(api, wanted);
+                return ExitCode.OK;
             }
             var selection = Selection.of(api, List.of("swarmtasks.swarm.claudeflow.io"), namespace, selector);
             return watch
@@ -87,23 +83,4 @@ public final class TaskListCommand implements Callable<Integer> {
                             task -> wanted.test(TaskRow.ofResource(task, "")));
         }
     }
-
-    private int table(KubeApi api, @Nullable String namespace, Predicate<TaskRow> wanted, Instant now)
-            throws InterruptedException {
-        var history = new History(SwarmObjects.list(api, namespace, "swarmtasks",
-                selector == null ? Map.of() : Map.of("labelSelector", selector)), allNamespaces);
-        var warnings = history.ask(selector == null ? SwarmObjects.list(api, namespace, "swarmclusters") : List.of(),
-                swarm -> Services.hivemind(api, swarm), since);
-        var rows = (output == Output.WIDE ? history.rows() : history.rowsWithWholeTables()).stream()
-                .filter(wanted)
-                .toList();
-        if (rows.isEmpty()) {
-            context.terminal().say("No tasks found.");
-        } else {
-            new TaskTable(context.terminal(), api::selection, now, output == Output.WIDE).print(rows);
-        }
-        warnings.forEach(warning -> context.terminal().say("swarm: " + warning));
-        return ExitCode.OK;
-    }
-
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.cli.terminal;
 
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.logs.LogSink;
 import java.io.Console;
 import java.io.File;
@@ -186,7 +187,7 @@ public final class Terminal implements LogSink {
     /** The same for a warning whose line begins with another label. */
     @Override
     public synchronized void warn(String label, String text) {
-        warnings.add(text.replaceAll("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069]", " "));
+        warnings.add(Phrases.withoutControls(text));
         say(label + warnings.getLast());
     }
 

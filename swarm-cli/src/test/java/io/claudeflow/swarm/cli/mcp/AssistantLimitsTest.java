@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,14 +63,15 @@ class AssistantLimitsTest {
     @ValueSource(strings = {"a", "\"\n", "é€", "\u0001"})
     void pagesFitIntoCodexAndGiveTheWholeOutput(String text) {
         var output = text.repeat(50_000);
-        var command = new CapturedCommand((context, _) -> {
-            context.terminal().out().print(output);
-            context.terminal().say(output);
-            return 0;
-        }, context(project, ""), List.of());
+        var calls = new ToolCall.Runner(context(project, ""), UnaryOperator.identity());
+        ToolCall.Work work = call -> {
+            call.result().write(output.getBytes(StandardCharsets.UTF_8));
+            call.caller().listener().say(output);
+            return true;
+        };
         var read = new StringBuilder();
         while (read.length() < output.length()) {
-            var page = command.run("task logs", List.of(), read.toString().getBytes(StandardCharsets.UTF_8).length);
+            var page = calls.run("task logs", read.toString().getBytes(StandardCharsets.UTF_8).length, work);
             assertTrue(Json.write(SwarmTools.Result.of(page)).getBytes(StandardCharsets.UTF_8).length < 40_000);
             read.append(page.text());
             assertEquals(read.length() < output.length(), page.messages().contains("The next part has the offset"));

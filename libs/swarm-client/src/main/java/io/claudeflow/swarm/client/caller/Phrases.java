@@ -9,6 +9,11 @@ import java.util.stream.Collectors;
 public final class Phrases {
     private Phrases() {}
 
+    /** Replaces line breaks, other control characters and the marks that reverse the direction of text with spaces. */
+    public static String withoutControls(String text) {
+        return text.replaceAll("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069]", " ");
+    }
+
     /** A number with its noun: {@code 1 agent}, {@code 2 agents}. */
     public static String counted(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.RecordedData;
+import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.TaskPaths;
+import io.claudeflow.swarm.client.task.Tasks;
+import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
@@ -54,6 +57,15 @@ public final class TaskLog {
         this.source = source;
         this.item = item;
         printer = new AttemptPrinter(sink, prefix);
+    }
+
+    /** Returns the log of the task with that name or UID. Throws Invalid for a template, which has no output. */
+    public static TaskLog of(KubeApi api, String namespace, LogSink sink, String name, Source source,
+            @Nullable String item, boolean prefix) {
+        var resource = new Tasks(api, namespace).find(name).orElse(null);
+        Templates.refuse(resource);
+        TablePart.noteOnLateRows(resource).ifPresent(sink::say);
+        return new TaskLog(api, sink, name, resource, source, item, prefix);
     }
 
     /** Prints all output so far. */

@@ -45,8 +45,6 @@ final class TaskOptions {
     private @Nullable String onExit;
     @Option(names = "--name", paramLabel = "NAME", description = "Name of the task. Default: derived from the name of the file or command.")
     private @Nullable String name;
-    @Option(names = "--cluster", paramLabel = "NAME", description = "The SwarmCluster that runs the task. May be omitted if the namespace has only one.")
-    private @Nullable String cluster;
     @Option(names = "--type", paramLabel = "TYPE", description = "The agent type that the task requires.")
     private @Nullable String type;
     @Option(names = "--capability", paramLabel = "WORD", description = "A capability that the agent must have; may be repeated.")
@@ -80,7 +78,6 @@ final class TaskOptions {
         request.labels = labels;
         request.onExit = onExit;
         request.name = name;
-        request.cluster = cluster;
         request.type = type;
         request.capabilities = capabilities;
         request.specialization = specialization;

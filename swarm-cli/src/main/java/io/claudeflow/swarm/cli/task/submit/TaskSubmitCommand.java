@@ -2,8 +2,8 @@ package io.claudeflow.swarm.cli.task.submit;
 
 import static io.claudeflow.swarm.client.caller.Usage.require;
 
-import io.claudeflow.swarm.cli.options.DurationConverter;
-import io.claudeflow.swarm.cli.options.NamespaceOptions;
+import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.options.WaitTimeoutOption;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.task.result.TaskOutput;
 import io.claudeflow.swarm.client.kube.KubeApi;
@@ -14,16 +14,13 @@ import io.claudeflow.swarm.jobs.submit.ScriptFile;
 import io.claudeflow.swarm.jobs.submit.Submission;
 import io.claudeflow.swarm.jobs.submit.TaskRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -46,14 +43,14 @@ import picocli.CommandLine.Spec;
 public final class TaskSubmitCommand implements Callable<Integer> {
     private final CommandContext context;
     @Mixin
-    private NamespaceOptions where = new NamespaceOptions();
+    private ServiceOptions where = new ServiceOptions();
     @Parameters(arity = "0..*", paramLabel = "SCRIPT-FILE or COMMAND", description = "A script file (- for standard input), or -- followed by a command and its arguments, which runs where the swarm "
             + "was started, or among its inputs.")
     private List<String> words = List.of();
     @Mixin
     private TaskOptions options = new TaskOptions();
-    @Option(names = "--wait-timeout", paramLabel = "TIME", description = "Maximum time to wait for the task. Default: no limit.", converter = DurationConverter.class)
-    private @Nullable Duration waitTimeout;
+    @Mixin
+    private WaitTimeoutOption waitTimeout = new WaitTimeoutOption();
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -65,6 +62,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         parametersOnce();
         var request = options.read(context);
+        request.cluster = where.selection().cluster();
         if (!words.isEmpty()) {
             readScript(request);
         } else if (request.from != null && request.model.prompt == null) {
@@ -77,9 +75,9 @@ public final class TaskSubmitCommand implements Callable<Integer> {
         }
         var task = request.build();
         var submission = new Submission(task, context);
-        var target = where.server.target(context);
+        var target = where.selection().target(context);
         try (var api = KubeApi.open(target)) {
-            var submitted = submission.submit(target, api, where.of(api));
+            var submitted = submission.submit(target, api, where.namespace(api));
             options.warnOfUnreadInput(context.terminal());
             if (runsInStartFolder(task) && !Boolean.TRUE.equals(request.sandbox)) {
                 startDirectory(target)
@@ -89,7 +87,7 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                                         + ", where the swarm was started; --input . gives it a copy of this folder"));
             }
             return new TaskOutput(api, context.terminal(), submitted.sample(), task.items().outputFile(context))
-                    .submitted(submitted.swarm(), submitted.task(), submitted.created(), task.waits(), waitTimeout);
+                    .submitted(submitted.swarm(), submitted.task(), submitted.created(), task.waits(), waitTimeout.limit);
         }
     }
 

@@ -1,23 +1,22 @@
-package io.claudeflow.swarm.cli.job;
+package io.claudeflow.swarm.localswarm.up;
 
-import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.target.DataDirectory;
 import io.claudeflow.swarm.jobs.run.LocalStart;
 import io.claudeflow.swarm.localswarm.carry.CarryOver;
-import io.claudeflow.swarm.localswarm.up.AutoStart;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a local swarm for a job, and gives a new SwarmCluster the models and the memory of the SwarmCluster whose place it has taken. */
-final class JobStart implements LocalStart {
-    private final CommandContext context;
+public final class JobStart implements LocalStart {
+    private final Caller caller;
     private final AutoStart start;
     private @Nullable CarryOver carry;
 
-    JobStart(CommandContext context, DataDirectory data) {
-        this.context = context;
-        start = new AutoStart(context, data);
+    public JobStart(Caller caller, DataDirectory data) {
+        this.caller = caller;
+        start = new AutoStart(caller, data);
     }
 
     @Override
@@ -27,7 +26,7 @@ final class JobStart implements LocalStart {
 
     @Override
     public KubeObject inheritModels(KubeApi api, KubeObject cluster) throws InterruptedException {
-        carry = CarryOver.into(cluster, api, context.terminal()).orElse(null);
+        carry = CarryOver.into(cluster, api, caller.listener()).orElse(null);
         return carry == null ? cluster : carry.withModel();
     }
 
