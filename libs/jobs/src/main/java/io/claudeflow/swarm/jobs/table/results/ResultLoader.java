@@ -9,9 +9,6 @@ import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.jobs.table.answers.Explode;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
-import io.claudeflow.swarm.jobs.table.marks.DateMarks;
-import io.claudeflow.swarm.jobs.table.marks.DerivedMarks;
-import io.claudeflow.swarm.jobs.table.marks.DuplicateMarks;
 import io.claudeflow.swarm.jobs.table.marks.UnreadMarks;
 import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
@@ -45,11 +42,7 @@ public final class ResultLoader {
         if (task.resource() != null && TaskEnd.of(task.resource()).isPresent()) {
             corrections.findContents();
         }
-        var stored = TaskCorrections.read(task, runs, memory, warnings);
-        corrections.apply(stored);
-        DateMarks.settle(runs);
-        DerivedMarks.remove(runs, warnings);
-        DuplicateMarks.add(runs, stored::of);
+        corrections.applyAndMark();
         return results;
     }
 

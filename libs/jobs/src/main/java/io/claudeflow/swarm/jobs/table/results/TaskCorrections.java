@@ -22,6 +22,9 @@ import io.claudeflow.swarm.jobs.table.answers.SchemaFields;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.marks.CorrectedRun;
+import io.claudeflow.swarm.jobs.table.marks.DateMarks;
+import io.claudeflow.swarm.jobs.table.marks.DerivedMarks;
+import io.claudeflow.swarm.jobs.table.marks.DuplicateMarks;
 import io.claudeflow.swarm.jobs.table.marks.LearnedMarks;
 import io.claudeflow.swarm.jobs.table.marks.PlaceTeacher;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
@@ -113,6 +116,16 @@ public final class TaskCorrections {
             warnings.accept("the table lacks its corrections, because they cannot be read: " + e.getMessage());
             return Corrections.NONE;
         }
+    }
+
+    /** Reads and applies the submitter's corrections, and then updates the marks that depend on the whole table. */
+    void applyAndMark() throws InterruptedException {
+        var runs = results.runs();
+        var stored = read(task, runs, memory, warnings);
+        apply(stored);
+        DateMarks.settle(runs);
+        DerivedMarks.remove(runs, warnings);
+        DuplicateMarks.add(runs, stored::of);
     }
 
     void apply(Corrections corrections) throws InterruptedException {

@@ -14,9 +14,6 @@ import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.marks.CorrectedRun;
-import io.claudeflow.swarm.jobs.table.marks.DateMarks;
-import io.claudeflow.swarm.jobs.table.marks.DerivedMarks;
-import io.claudeflow.swarm.jobs.table.marks.DuplicateMarks;
 import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -66,11 +63,7 @@ public final class TaskRuns {
                 }
             }
         }
-        var stored = TaskCorrections.read(task, runs, memory, listener::warn);
-        corrections.apply(stored);
-        DateMarks.settle(runs);
-        DerivedMarks.remove(runs, listener::warn);
-        DuplicateMarks.add(runs, stored::of);
+        corrections.applyAndMark();
         corrections.summary().forEach(listener::say);
     }
 
