@@ -86,9 +86,7 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
         var tracer = OtlpTracer.from(settings, "swarm-agent");
         var model = settings.optional(LlmVariables.AGENT, Optional.<AgentModel>empty(),
                 json -> Optional.of(Json.read(json, AgentModel.class)));
-        // An operator of release 0.1.0 runs the gateway in the neural service.
-        var modelGateway = settings.text(LlmVariables.GATEWAY_URL,
-                passedOn.getOrDefault(AgentVariables.NEURAL_URL, ""));
+        var modelGateway = settings.text(LlmVariables.GATEWAY_URL, "");
         var privateFolders = settings.optional(AgentVariables.PRIVATE_FOLDERS, List.<Path>of(),
                 value -> Arrays.stream(value.split(":", -1)).map(Path::of).toList());
         var inherited = new HashMap<>(

@@ -29,7 +29,6 @@ import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.agent.v1.SubmitTask;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,12 +41,9 @@ final class Frames {
             StepInputs inputs, @Nullable LlmStep llm) {
         var limits = new Limits(duration(assign.getTimeoutMillis()), activity,
                 Duration.ofMillis(assign.getGraceMillis()));
-        // For older agents, the environment has shortened copies of the inputs.
-        var environment = new HashMap<>(assign.getEnvironmentMap());
-        assign.getInputsList().forEach(input -> environment.remove(input.getVariable()));
         return new StepRequest(assign.getName(), assign.getNamespace(), assign.getStep().getTaskUid(),
                 assign.getStep().getAttempt(), agent, assign.getScript(), assign.getParametersMap(),
-                environment, limits, assign.getLastPercent(), trace.header(), scriptApi, inputs, llm,
+                assign.getEnvironmentMap(), limits, assign.getLastPercent(), trace.header(), scriptApi, inputs, llm,
                 () -> SecretMask.NONE,
                 AgentFields.read(assign.getAgentFields()));
     }
@@ -141,7 +137,7 @@ final class Frames {
         return AgentFrame.newBuilder().setSubmitTask(frame).build();
     }
 
-    /** The error code of that name. Codes that this release does not know, from a newer hive-mind, are blamed on the user. */
+    /** The error code of that name. Other codes are blamed on the user. */
     static ErrorCode code(String name) {
         var known = List.of(ErrorCode.INVALID, ErrorCode.FORBIDDEN, ErrorCode.NOT_FOUND, ErrorCode.UNAVAILABLE,
                 ErrorCode.EXHAUSTED, ErrorCode.INDETERMINATE, ErrorCode.INTERNAL, ScriptApiCodes.FENCED,

@@ -4,7 +4,6 @@ import io.claudeflow.swarm.agent.executor.AgentFields;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.kit.trace.TraceContext;
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.BallotAnswer;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -101,12 +99,7 @@ final class Steps {
 
     private void start(Assign assign, String agent) {
         var step = assign.getStep();
-        // Leaders of older releases name none.
-        var executor = assign.getExecutor().isEmpty()
-                ? Optional.of(ExecutorType.SHELL)
-                : ExecutorType.of(assign.getExecutor()
-                        .replace(AgentVariables.NEEDS_NEW_AGENT, "")
-                        .replace(AgentVariables.NEEDS_MODEL_AGENT, ""));
+        var executor = ExecutorType.of(assign.getExecutor());
         if (executor.isEmpty()) {
             notStarted(step, "executor: '" + assign.getExecutor() + "' is not known to this agent; allowed is "
                     + ExecutorType.allowed());

@@ -19,16 +19,18 @@ public final class EntryCodec {
     /** Encodes a single command for {@link #entry}, so that its size is known before it is proposed. */
     public static EncodedCommand command(LedgerCommand command) {
         var encoded = CommandRecords.write(command);
-        return new EncodedCommand(encoded, encoded.getSerializedSize(), FeatureLevels.level(command));
+        return new EncodedCommand(encoded, encoded.getSerializedSize());
     }
 
     /** An entry of commands that are already encoded. */
     public static byte[] entry(long epoch, long time, long wallMillis, long salt, List<EncodedCommand> commands) {
+        return entry(LedgerEntry.FEATURE_LEVEL, epoch, time, wallMillis, salt, commands);
+    }
+
+    private static byte[] entry(int level, long epoch, long time, long wallMillis, long salt,
+            List<EncodedCommand> commands) {
         var entry = EntryRecord.newBuilder()
-                .setFeatureLevel(commands.stream()
-                        .mapToInt(command -> command.level)
-                        .max()
-                        .orElse(LedgerEntry.COMMON_LEVEL))
+                .setFeatureLevel(level)
                 .setEpoch(epoch)
                 .setTime(time)
                 .setWallMillis(wallMillis)
@@ -38,7 +40,7 @@ public final class EntryCodec {
     }
 
     public static byte[] write(LedgerEntry entry) {
-        return entry(entry.epoch(), entry.time(), entry.wallMillis(), entry.salt(),
+        return entry(entry.featureLevel(), entry.epoch(), entry.time(), entry.wallMillis(), entry.salt(),
                 entry.commands().stream().map(EntryCodec::command).toList());
     }
 
@@ -50,11 +52,19 @@ public final class EntryCodec {
     public static LedgerEntry read(ByteBuffer bytes) {
         try {
             var entry = EntryRecord.parseFrom(bytes);
-            FeatureLevels.check("log entry", entry.getFeatureLevel());
+            checkLevel("log entry", entry.getFeatureLevel());
             return new LedgerEntry(entry.getFeatureLevel(), entry.getEpoch(), entry.getTime(), entry.getWallMillis(),
                     entry.getSalt(), entry.getCommandsList().stream().map(CommandRecords::read).toList());
         } catch (InvalidProtocolBufferException e) {
             throw new UnreadableException("the log entry is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    /** Refuses what a later release has stored. */
+    static void checkLevel(String what, int level) {
+        if (level < 1 || level > LedgerEntry.FEATURE_LEVEL) {
+            throw new UnreadableException("the " + what + " has feature level " + level + ", this release reads 1 to "
+                    + LedgerEntry.FEATURE_LEVEL + ": start the release that wrote it", null);
         }
     }
 
@@ -76,12 +86,10 @@ public final class EntryCodec {
     public static final class EncodedCommand {
         private final CommandRecord body;
         private final int size;
-        private final int level;
 
-        private EncodedCommand(CommandRecord body, int size, int level) {
+        private EncodedCommand(CommandRecord body, int size) {
             this.body = body;
             this.size = size;
-            this.level = level;
         }
 
         public int size() {

@@ -16,6 +16,7 @@ import io.claudeflow.swarm.hivemind.codec.v1.StepRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.TaskRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.TotalsRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.VoteRecord;
+import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.client.ClientSession;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
@@ -44,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 /** Writes and reads the ledger's image as a stream of length-prefixed records. The last record is a footer with the record count and a checksum. */
 public final class SnapshotCodec {
     /**
-     * The maximum total size of the steps or ballots that are nested in the record of their task or decision. It is also the largest record that
-     * replicas of the previous release can read. Above it, each step or ballot gets its own record, because Protobuf can neither write nor read a
+     * The maximum total size of the steps or ballots that are nested in the record of their task or decision. 
+     * Above it, each step or ballot gets its own record, because Protobuf can neither write nor read a
      * message of 2 GiB.
      */
     public static final int MAX_NESTED_BYTES = 16 << 20;
@@ -248,7 +249,7 @@ public final class SnapshotCodec {
     private static HeaderRecord header(LedgerImage image) {
         var header = image.header();
         var record = HeaderRecord.newBuilder()
-                .setFeatureLevel(FeatureLevels.level(image))
+                .setFeatureLevel(LedgerEntry.FEATURE_LEVEL)
                 .setEpoch(header.epoch())
                 .setSeq(header.seq())
                 .setTime(header.time())
@@ -287,7 +288,7 @@ public final class SnapshotCodec {
     }
 
     private static LedgerImage.Header header(HeaderRecord record) {
-        FeatureLevels.check("snapshot", record.getFeatureLevel());
+        EntryCodec.checkLevel("snapshot", record.getFeatureLevel());
         return new LedgerImage.Header(record.getEpoch(), record.getSeq(), record.getTime(), record.getHorizon(),
                 record.getNextIndex(), record.getLeaseMillis(),
                 record.hasRetries()

@@ -32,7 +32,6 @@ import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.claudeflow.swarm.taskjson.TaskPlanner;
 import io.claudeflow.swarm.voting.Question;
 import io.vertx.core.Future;
-import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -92,10 +91,7 @@ final class BusCommandHandler {
             case HivemindCommand.UpdateTask update ->
                 reply(submissions.update(new LedgerCommand.Update(update.taskUid(),
                         update.generation(), update.suspend(), update.priority(), update.spec(), update.budget())));
-            case HivemindCommand.WithNewFields(var carried) -> handle(carried, now);
-            case HivemindCommand.CorrectTask(var rerun) -> reply(submissions.rerun(rerun, List.of()));
-            case HivemindCommand.RerunTask rerun -> reply(submissions.rerun(rerun, List.of()));
-            case HivemindCommand.RerunItems(var rerun, var items) -> reply(submissions.rerun(rerun, items));
+            case HivemindCommand.RerunTask rerun -> reply(submissions.rerun(rerun));
             case HivemindCommand.JobReport report -> commit(new LedgerCommand.JobReport(report.step(), report.phase(),
                     report.exitCode(), report.reason(), report.message()));
             case HivemindCommand.SweepTasks(var uids, var asOf) -> commit(new LedgerCommand.Sweep(known(uids), asOf));

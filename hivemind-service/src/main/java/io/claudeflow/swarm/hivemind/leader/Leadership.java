@@ -29,12 +29,12 @@ import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.leader.term.LedgerTrimmer;
-import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.ApplyResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerChange;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.Registers;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.membership.MembershipReconciler;
 import io.claudeflow.swarm.hivemind.port.AgentSessions;
@@ -52,6 +52,7 @@ import io.claudeflow.swarm.mesh.task.v1.ClientFrame;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +90,6 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
     private final StatePublisher states;
     private final LoadPublisher load;
     private final Ticks ticks;
-    private final ConversationRules conversationRules;
     private final ModelJudges judges;
 
     Leadership(LeaderDependencies needs, LedgerView view, long term, long reconnectDeadline) {
@@ -114,14 +114,13 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         dispatch = new Dispatcher(view, log, transport, sessions, scheduler, stepsByAgent, progress, frames, admission);
         costs = scheduler.costs();
         var placements = new PlacementReport(view, scheduler, dispatch.cordons()::has, log::now);
-        var releases = new ReleaseCompatibility(view, ledger, transport);
-        var submissions = new TaskSubmissions(config.cluster(), view, log, dispatch, releases, storedData, meters,
+        var submissions = new TaskSubmissions(config.cluster(), view, log, dispatch, storedData, meters,
                 admission);
-        trimmer = new LedgerTrimmer(view, admission, log, releases);
+        trimmer = new LedgerTrimmer(view, admission, log);
         var scripts = new ScriptRequestHandler(view, submissions, sessions, needs.variables());
         var callers = new CallerAuthenticator(view, needs.verifier());
-        decisions = new DecisionService(view, log, callers, dispatch::positions, releases, meters, admission, now);
-        candidates = new CandidateAnswers(view, log, decisions, releases, needs.answers());
+        decisions = new DecisionService(view, log, callers, dispatch::positions, meters, admission, now);
+        candidates = new CandidateAnswers(view, log, decisions, needs.answers());
         polls = new BallotTasks(view, submissions, needs.answers());
         judges = new ModelJudges(view, log, submissions, needs.answers());
         var voters = new AwaitedVoters(view, log, stepsByAgent);
@@ -134,9 +133,9 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                         new ReusableResults(view, needs.memory())),
                 frames, voters);
         states = new StatePublisher(needs, view, term, sessions, stepsByAgent, dispatch, decisions, admission);
-        var registers = new RegisterService(view, log, releases);
+        var registers = new RegisterService(view, log);
         experience = new ExperienceStore(scheduler.experience(), view, registers);
-        gateway = new GatewayRequests(view, log, releases, needs.wall(), now);
+        gateway = new GatewayRequests(view, log, needs.wall(), now);
         dispatch.limitConversations(gateway.usefulConversations());
         commands = new BusCommandHandler(view, log, submissions, taskChanges, decisions,
                 registers, placements, costs, dispatch, voters, gateway, new DataWriters(view, stepsByAgent),
@@ -148,8 +147,6 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
                 new TopologyReport(view, dispatch::positions, sessions, stepsByAgent)::get);
         load = new LoadPublisher(needs, view, dispatch, candidates);
         ticks = new Ticks(needs, view, log, stepsByAgent);
-        conversationRules = new ConversationRules(view, log, releases,
-                agent -> agentSessions.declared(agent, true, now()));
     }
 
     private long now() {
@@ -158,6 +155,10 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
 
     /** Takes over: queues or tracks every step in the ledger, and writes the lease into the log. */
     void begin() {
+        // These writes come first, so that the present rules apply to everything that this leader proposes.
+        Stream.of(Registers.CONVERSATIONS, Registers.SUSPENSIONS)
+                .filter(name -> view.registers().get(name).version() == 0)
+                .forEach(name -> log.insist(new LedgerCommand.WriteRegister(name, 0, "1")));
         experience.tick(log.now());
         view.tasks().forEach(task -> {
             dispatch.changed(null, task);
@@ -337,7 +338,6 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         judges.tick(now);
         gateway.tick(now);
         dispatch.sender().deferred().tick(now, gateway::hasCall, gateway::isHeldBack);
-        conversationRules.tick(now);
         members.tick(now);
         log.tick(now);
         trimmer.tick();

@@ -217,13 +217,6 @@ public sealed interface LedgerCommand {
             return TaskScripts.corrected(spec, corrections).withParameters(parameters);
         }
 
-        public boolean setsRepairs() {
-            return corrections.containsKey(TaskScripts.REPAIRS);
-        }
-
-        public boolean needsBaselineLevel() {
-            return reopensVote || !corrections.isEmpty();
-        }
     }
 
     /** The items that the leader has read from a result, for a subtask whose condition holds. There is at least one. */

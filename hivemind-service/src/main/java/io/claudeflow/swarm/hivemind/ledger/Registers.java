@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 /** The registers by name, and their limits. None is ever deleted. */
 public final class Registers {
     /**
-     * Once it is written, conversations have slots of their own and continue after a rerun. Replicas of earlier releases would decide otherwise,
-     * so these rules begin at one place in the log.
+     * Once it is written, conversations have slots of their own and continue after a rerun. The log of an earlier release was applied
+     * without these rules, so they begin at one place in the log.
      */
     public static final String CONVERSATIONS = "conversations";
     /** Once it is written, a suspended conversation has the time to finish its call, and the deadline of a suspended judge does not run. */
     public static final String SUSPENSIONS = "suspensions";
     /** The register in which the leader saves which agents it avoids. */
     public static final String EXPERIENCE = "experience";
-    /** The register that exists once the log has an eviction, which shows that absent replicas can read one. */
+    /** The register that exists once the log has an eviction, and which is kept because older logs replay to a state with it. */
     public static final String EVICTIONS = "evictions";
     public static final int MAX = 100;
     public static final int MAX_NAME = 63;
@@ -38,10 +38,6 @@ public final class Registers {
 
     public List<Register> all() {
         return List.copyOf(registers.values());
-    }
-
-    public boolean isEmpty() {
-        return registers.isEmpty();
     }
 
     /** The register of that name, version 0 if it was never written. */

@@ -24,12 +24,6 @@ public interface AgentTransport {
     /** Sends a frame; frames of one tick leave in one flush. Silently dropped when the session is gone. */
     void send(SessionId session, GatewayFrame frame);
 
-    /**
-     * The highest feature level of the ledger that a follower can read, as reported when it connected to this leader; 0: it is not
-     * connected, or has not reported one.
-     */
-    int ledgerLevel(int replica);
-
     /** Ends a session after everything sent so far has left. */
     void close(SessionId session);
 }

@@ -6,13 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
-import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.TaskStates;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.task.LedgerBytes;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
-import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.hivemind.port.SessionId;
 import io.claudeflow.swarm.hivemind.port.VolumeBudget;
 import io.claudeflow.swarm.kit.capacity.ByteUsage;
@@ -30,9 +27,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,12 +71,6 @@ class CapacityTest extends TestLeader {
             assertFalse(leader.role().handle(new HivemindCommand.CancelTask("t" + i, "too many")).failed());
         }
         commit();
-        group = new UnchangingGroup(new RaftGroup.Members(
-                Stream.of(0, 1).map(n -> new RaftGroup.Peer("" + n, n, "host:" + n)).toList(), "0", Set.of("0", "1")));
-        nextLoad();
-        assertTrue(usage().full(), "the other replica could not read an eviction");
-
-        levels.put(1, LedgerEntry.DATA_LEVEL);
         nextLoad();
 
         assertFalse(usage().nearlyFull());

@@ -7,11 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
-import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
-import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
@@ -21,8 +18,6 @@ import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,10 +27,6 @@ class ChangedTaskTest extends TestLeader {
 
     @BeforeEach
     void submitted() {
-        group = new UnchangingGroup(new RaftGroup.Members(
-                Stream.of(0, 1).map(n -> new RaftGroup.Peer("" + n, n, "host-" + n + ":1")).toList(), "0",
-                Set.of("0", "1")));
-        levels.put(1, LedgerEntry.FEATURE_LEVEL);
         join("c", "coder");
         var submitted = leader.role()
                 .handle(Fixtures.submitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1, TYPO, ""));
@@ -69,26 +60,10 @@ class ChangedTaskTest extends TestLeader {
     }
 
     @Test
-    void itBecomesWideOnlyWhenAllReplicasReadWideTasks() {
+    void itMayBecomeWide() {
         var subtask = Fixtures.subtask("p", ":", List.of(), null, null, Collections.nCopies(1_024, "i"), 0, false);
         var wide = Samples.SPEC.with(new Workflow(List.of(subtask), true));
-        levels.put(1, LedgerEntry.REGISTER_LEVEL);
-        assertTrue(leader.role()
-                .handle(Fixtures.submitTask("u", TaskOrigin.KUBERNETES, "ns", "u", "", 1, wide, ""))
-                .failed());
-        assertTrue(change(2, 60, wide).contains("needs all replicas to be connected"));
-        levels.put(1, LedgerEntry.WIDE_LEVEL);
         assertEquals("", change(2, 60, wide));
         assertEquals(1_025, task().steps().size());
-    }
-
-    @Test
-    void itWaitsForReplicasOfAnOlderRelease() {
-        levels.put(1, LedgerEntry.COMMON_LEVEL);
-        assertTrue(change(2, 60, Samples.SPEC).contains("of an older release"));
-        assertEquals(1, task().about().generation());
-        levels.put(1, LedgerEntry.FEATURE_LEVEL);
-        assertEquals("", change(2, 60, Samples.SPEC));
-        assertTrue(task().begun());
     }
 }

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
-import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
-import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
@@ -17,22 +14,9 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply.NotLeader;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Register;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RegisterServiceTest extends TestLeader {
-    @BeforeEach
-    void threeVoters() {
-        group = new UnchangingGroup(new RaftGroup.Members(
-                Stream.of(0, 1, 2).map(n -> new RaftGroup.Peer("" + n, n, "host-" + n + ":1")).toList(), "0",
-                Set.of("0", "1", "2")));
-        levels.put(1, LedgerEntry.FEATURE_LEVEL);
-        levels.put(2, LedgerEntry.FEATURE_LEVEL);
-    }
-
     private HivemindReply ask(HivemindCommand command) {
         var answer = leader.role().handle(command);
         commit();
@@ -92,33 +76,5 @@ class RegisterServiceTest extends TestLeader {
         commit();
         assertEquals(new Register("a", 1), first.result());
         assertEquals(ErrorCode.EXHAUSTED, assertInstanceOf(SwarmException.class, second.cause()).code());
-    }
-
-    @Test
-    void nothingIsWrittenThatAVoterMightNotRead() {
-        for (var level : new Integer[]{null, 0, 2}) {
-            says(2, level);
-            refused(ErrorCode.UNAVAILABLE, new WriteRegister("r", 0, "a"));
-        }
-        says(2, 3);
-        assertEquals(new Register("a", 1), ask(new WriteRegister("r", 0, "a")));
-
-        // All voters have read a register before, so one that is away does not delay the write.
-        says(2, null);
-        assertEquals(new Register("b", 2), ask(new WriteRegister("r", 1, "b")));
-    }
-
-    private void says(int replica, @Nullable Integer level) {
-        levels.remove(replica);
-        if (level != null) {
-            levels.put(replica, level);
-        }
-    }
-
-    @Test
-    void aGroupThatIsBeingChangedIsWaitedFor() {
-        group = new UnchangingGroup();
-        refused(ErrorCode.UNAVAILABLE, new WriteRegister("r", 0, "a"));
-        assertEquals(List.of(), ledger.image().registers());
     }
 }

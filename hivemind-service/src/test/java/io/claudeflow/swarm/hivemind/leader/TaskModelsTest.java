@@ -9,9 +9,7 @@ import io.claudeflow.swarm.hivemind.leader.connections.AgentFrames;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
 import io.claudeflow.swarm.hivemind.port.RaftGroup;
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
-import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
@@ -24,7 +22,6 @@ import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,14 +88,11 @@ class TaskModelsTest extends TestLeader {
     }
 
     @Test
-    void anAgentOfAnEarlierReleaseDoesNotKnowTheExecutorOfSuchAStep() {
+    void anAssignmentNamesTheModelOfItsStep() {
         setDefaults(1);
         assertNull(submit("a", PROMPT.toBuilder().llm(LlmSettings.NONE.withModels(List.of("cheap"))).build()).cause());
         var task = ledger.image().tasks().getFirst();
         var assign = new AgentFrames(1).assign(task, task.root(), 1, null).getAssign();
         assertEquals("cheap", assign.getLanguageModel());
-        // This is how release 0.5.0 reads it.
-        assertEquals(Optional.empty(),
-                ExecutorType.of(assign.getExecutor().replace(AgentVariables.NEEDS_NEW_AGENT, "")));
     }
 }

@@ -70,8 +70,6 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
             (_, _) -> Future.failedFuture("no operator"), this::memory), _ -> {});
     /** What the leader has registered for the agents' streams; null: it does not lead any more. */
     protected @Nullable AgentSessions registered;
-    /** The feature level that each replica can read. */
-    protected final Map<Integer, Integer> levels = new HashMap<>();
     /** The release of the agents that register next. */
     protected String release = Release.VERSION;
     protected RaftGroup group = new UnchangingGroup();
@@ -217,11 +215,6 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
     public void send(SessionId session, GatewayFrame frame) {
         sent.add(frame);
         told.computeIfAbsent(session, _ -> new ArrayList<>()).add(frame);
-    }
-
-    @Override
-    public int ledgerLevel(int replica) {
-        return levels.getOrDefault(replica, 0);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.hivemind.sim;
 
 import io.claudeflow.swarm.hivemind.adapter.grpc.HeldFrames;
-import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.port.AgentSessions;
 import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.hivemind.port.SessionId;
@@ -232,11 +231,6 @@ final class Gateway implements AgentTransport {
         if (stream != null) {
             stream.send(frame);
         }
-    }
-
-    @Override
-    public int ledgerLevel(int replica) {
-        return LedgerEntry.FEATURE_LEVEL;
     }
 
     @Override

@@ -162,10 +162,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         return rules;
     }
 
-    /**
-     * Adds the edition of the rules to the settings of a new decision: the second only if all replicas support it, because all must get the
-     * same result.
-     */
+    /** Adds the edition of the rules to the settings of a decision. A new decision has the second one; stored decisions may have the first. */
     public static DecisionSettings edition(DecisionSettings said, boolean second) {
         var fields = new HashMap<>(said.fields());
         fields.remove(EDITION);

@@ -15,14 +15,12 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the memory gateway with the agent's token. Used on one Vert.x context. */
 public final class MemoryClient {
-    private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int FULL = 507;
@@ -100,14 +98,9 @@ public final class MemoryClient {
 
     /** Writes an entry that belongs to a task, and that expires after a week. */
     Future<Reply> putTaskData(String taskUid, String path, String type, Buffer body, Duration deadline) {
-        var plain = Map.of("Swarm-Type", type, "Swarm-Ttl", String.valueOf(TaskData.RETENTION.toSeconds()));
-        var owned = new HashMap<>(plain);
-        owned.put(TaskData.TASK_HEADER, AttemptLog.owner(taskUid));
-        // During an upgrade, a gateway of an older release refuses the header. Any other invalid request fails again without it.
-        return send(HttpMethod.PUT, path, owned, body, deadline)
-                .compose(reply -> reply.status() == BAD_REQUEST
-                        ? send(HttpMethod.PUT, path, plain, body, deadline)
-                        : Future.succeededFuture(reply));
+        var headers = Map.of("Swarm-Type", type, "Swarm-Ttl", String.valueOf(TaskData.RETENTION.toSeconds()),
+                TaskData.TASK_HEADER, AttemptLog.owner(taskUid));
+        return send(HttpMethod.PUT, path, headers, body, deadline);
     }
 
     /** Whether the request that has failed with this cause may be repeated. */

@@ -57,7 +57,7 @@ public final class ModelLookup {
                 run.model(agent.using(Json.read(answer.body(), AgentModel.class)));
                 return Future.succeededFuture();
             }
-            // A gateway of release 0.5.0 lacks the path, and answers 404 too.
+            // A gateway may not have been restarted with a model that was just added.
             boolean unknown = answer.status() == 404;
             return unknown && pausesLeft > 0 && !abandoned.isComplete()
                     ? pause.get().compose(_ -> ask(run, abandoned, pausesLeft - 1))

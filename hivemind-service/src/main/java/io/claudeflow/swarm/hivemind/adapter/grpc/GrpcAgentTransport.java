@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.adapter.grpc;
 
-import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.port.AgentSessions;
 import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.hivemind.port.JoinGroupTransport;
@@ -184,11 +183,6 @@ public final class GrpcAgentTransport implements AgentTransport, JoinGroupTransp
     }
 
     @Override
-    public int ledgerLevel(int replica) {
-        return running == null ? 0 : running.peers().ledgerLevel(replica);
-    }
-
-    @Override
     public Future<Void> stop(Duration deadline) {
         var now = running;
         if (now == null) {
@@ -249,7 +243,6 @@ public final class GrpcAgentTransport implements AgentTransport, JoinGroupTransp
                     .setGroupId(config.groupId())
                     .setEpoch(config.epoch())
                     .setSecret(config.peerSecret())
-                    .setLedgerLevel(LedgerEntry.FEATURE_LEVEL)
                     .build();
         }
 

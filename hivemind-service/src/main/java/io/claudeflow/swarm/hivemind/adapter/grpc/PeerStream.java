@@ -37,7 +37,6 @@ final class PeerStream {
     private final Map<Long, Long> acknowledgements = new LinkedHashMap<>();
     private final long helloTimer;
     private int replica = -1;
-    private int ledgerLevel;
     private @Nullable AgentSessions sessions;
     private boolean closed;
 
@@ -90,7 +89,6 @@ final class PeerStream {
         }
         context.owner().cancelTimer(helloTimer);
         replica = hello.getReplica();
-        ledgerLevel = hello.getLedgerLevel();
         sessions = peers.admit(replica, this);
         writer.send(PeerFrame.newBuilder().setWelcome(peers.welcome()).build());
         if (sessions == null) {
@@ -98,10 +96,6 @@ final class PeerStream {
         } else {
             LOG.atInfo().addKeyValue("replica", replica).log("a follower's agents are heard");
         }
-    }
-
-    int ledgerLevel() {
-        return ledgerLevel;
     }
 
     private void heard(AgentSessions heard, SessionFrames up) {

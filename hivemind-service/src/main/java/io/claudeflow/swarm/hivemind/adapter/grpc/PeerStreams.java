@@ -90,12 +90,6 @@ final class PeerStreams {
         return sessions;
     }
 
-    /** The highest feature level of the ledger that a connected follower can read; 0: it has not reported one. */
-    int ledgerLevel(int replica) {
-        var link = peers.get(replica);
-        return link == null ? 0 : link.ledgerLevel();
-    }
-
     void gone(int replica, PeerStream link) {
         peers.remove(replica, link);
     }

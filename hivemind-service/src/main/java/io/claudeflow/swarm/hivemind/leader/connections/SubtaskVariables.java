@@ -4,7 +4,6 @@ import io.claudeflow.swarm.hivemind.ledger.patch.TurnReports;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSteps;
 import io.claudeflow.swarm.hivemind.ledger.step.ResultReaders;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
-import io.claudeflow.swarm.hivemind.ledger.task.Results;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
@@ -17,10 +16,8 @@ import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -51,7 +48,6 @@ public final class SubtaskVariables {
         if (subtask != null && subtask.items().size() > 1 && !subtask.dependsOn().isEmpty()) {
             var receiver = new Receiver(task.birth().order(), task.about().generation(), subtask.name());
             var results = kept.computeIfAbsent(receiver, _ -> Assign.newBuilder()
-                    .putAllEnvironment(of(task, path))
                     .addAllInputs(inputs(task, path, ITEM_ROOM))
                     .build());
             kept.putLast(receiver, results);
@@ -60,7 +56,7 @@ public final class SubtaskVariables {
             }
             assign.mergeFrom(results);
         } else {
-            assign.putAllEnvironment(of(task, path)).addAllInputs(inputs(task, path));
+            assign.addAllInputs(inputs(task, path));
         }
         if (item != null) {
             assign.putEnvironment(AgentVariables.ITEM, item);
@@ -155,19 +151,5 @@ public final class SubtaskVariables {
         var checked = steps.stream().filter(step -> ResultReaders.mindsFlaw(reader, step)).toList();
         new TaskOutputs(task).firstFlaw(checked).ifPresent(input::setFlaw);
         return input;
-    }
-
-    private static Map<String, String> of(Task task, String path) {
-        var workflow = task.spec().workflow();
-        if (path.startsWith(StepKey.CHECK)) {
-            var answer = task.step(StepKey.checkedBy(path));
-            return Map.of(AgentVariables.ANSWER, answer == null ? "" : answer.resultOrEmpty());
-        }
-        if (workflow.none()) {
-            return Map.of();
-        }
-        var variables = new HashMap<String, String>();
-        Results.inputs(task, path).forEach((name, result) -> variables.put(AgentVariables.result(name), result));
-        return variables;
     }
 }

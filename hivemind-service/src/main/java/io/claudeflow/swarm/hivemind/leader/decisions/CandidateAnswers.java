@@ -1,11 +1,9 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
-import io.claudeflow.swarm.hivemind.ledger.patch.OlderVotes;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.ReviewPrompt;
@@ -22,7 +20,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,15 +37,13 @@ public final class CandidateAnswers {
     private final LedgerView view;
     private final TermProposer log;
     private final DecisionService decisions;
-    private final ReleaseCompatibility releases;
     private final AnswerFormat answers;
     /** UIDs of tasks that had too few matching agents at the last check, with the number that they need. */
     private final Map<String, Integer> waiting = new LinkedHashMap<>();
     private boolean due;
 
-    public CandidateAnswers(LedgerView view, TermProposer log, DecisionService decisions, ReleaseCompatibility releases,
+    public CandidateAnswers(LedgerView view, TermProposer log, DecisionService decisions,
             AnswerFormat answers) {
-        this.releases = releases;
         this.view = view;
         this.log = log;
         this.decisions = decisions;
@@ -119,17 +114,9 @@ public final class CandidateAnswers {
             waiting.put(task.uid(), needed);
             return false;
         }
-        var logged = VotingRules.of(decisions.edition(rules.settings()));
-        var supported = patches
-                ? OlderVotes.supportedRules(task, logged, releases.readBaselineLevel(), releases.readRepairLevel(),
-                        releases.readProofLevel(), releases.readTurnLevel())
-                : Optional.of(logged);
-        if (supported.isEmpty() || logged.judgedByModels() && !releases.readDataLevel()) {
-            // It is tried again after each entry, until the last replica has been updated.
-            due = true;
-            return false;
-        }
-        log.insist(new LedgerCommand.Elect(task.uid(), supported.get(), electorate));
+        var logged = VotingRules.of(VotingRules.edition(rules.settings(), true));
+        log.insist(new LedgerCommand.Elect(task.uid(), patches ? PatchSettings.withPatchRules(task, logged) : logged,
+                electorate));
         return true;
     }
 

@@ -4,7 +4,6 @@ import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.leader.term.LedgerWaiters;
-import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
@@ -18,7 +17,6 @@ import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.hivemind.topology.Positions;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.DecisionNews;
 import io.claudeflow.swarm.voting.Decision;
 import io.claudeflow.swarm.voting.Decision.State;
@@ -49,21 +47,18 @@ public final class DecisionService implements DecisionRequests {
     private final TermProposer log;
     private final CallerAuthenticator callers;
     private final Supplier<Positions> positions;
-    private final ReleaseCompatibility releases;
     private final LeaderMetrics meters;
     private final LedgerWaiters<Decision> waiters;
     private final DecisionJournal journal = new DecisionJournal();
 
     public DecisionService(LedgerView view, TermProposer log, CallerAuthenticator callers,
             Supplier<Positions> positions,
-            ReleaseCompatibility releases,
             LeaderMetrics meters, Admission admission, long now) {
         this.view = view;
         this.admission = admission;
         this.log = log;
         this.callers = callers;
         this.positions = positions;
-        this.releases = releases;
         this.meters = meters;
         waiters = new LedgerWaiters<>(now, Decision::id, view::decision);
     }
@@ -103,7 +98,7 @@ public final class DecisionService implements DecisionRequests {
     }
 
     private LedgerCommand.OpenDecision open(Caller caller, Draft draft) {
-        var rules = VotingRules.of(edition(draft.settings().over(view.settings().consensus())));
+        var rules = VotingRules.of(VotingRules.edition(draft.settings().over(view.settings().consensus()), true));
         var electorate = electorate(rules, draft.requestId(), _ -> true);
         int least = least(rules);
         if (electorate.size() < least) {
@@ -111,11 +106,6 @@ public final class DecisionService implements DecisionRequests {
                     + electorate.size() + " agents could vote: wait for more, or ask for fewer");
         }
         return new LedgerCommand.OpenDecision(draft.requestId(), caller.account(), draft.question(), rules, electorate);
-    }
-
-    /** The settings with an edition of the rules that all replicas support now. */
-    DecisionSettings edition(DecisionSettings said) {
-        return VotingRules.edition(said, releases.one());
     }
 
     /** Fewest decisive ballots for a valid result. */

@@ -242,7 +242,7 @@ public final class Dispatcher {
             give(job, who.assignment(agent), session);
         } else if (!session.otherRelease) {
             freed.values().removeIf(agent.uid()::equals);
-            int conversations = view.registers().conversationRules() ? agent.declaration().conversations() : 0;
+            int conversations = agent.declaration().conversations();
             scheduler.join(agent, who.assignment(agent), used(new Slot(agent.uid(), false)),
                     new Scheduler.Load(used(new Slot(agent.uid(), true)), conversations), place(agent));
         }

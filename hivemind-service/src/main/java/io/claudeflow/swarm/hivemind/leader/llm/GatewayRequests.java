@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.leader.llm;
 
-import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
@@ -46,7 +45,6 @@ public final class GatewayRequests {
 
     private final LedgerView view;
     private final TermProposer log;
-    private final ReleaseCompatibility releases;
     private final Budgets budgets;
     private final CallsInFlight inFlight = new CallsInFlight();
     private final Map<String, CallQueue> queues = new HashMap<>();
@@ -61,11 +59,10 @@ public final class GatewayRequests {
     private long limitedUntil = Long.MIN_VALUE;
     private long lastTick = Long.MIN_VALUE;
 
-    public GatewayRequests(LedgerView view, TermProposer log, ReleaseCompatibility releases, InstantSource wall,
+    public GatewayRequests(LedgerView view, TermProposer log, InstantSource wall,
             long now) {
         this.view = view;
         this.log = log;
-        this.releases = releases;
         budgets = new Budgets(view, wall);
         callsKnownAt = view.tasks().stream().anyMatch(task -> task.tree().any(StepTrait.HELD))
                 ? now + TAKEOVER_MILLIS
@@ -282,9 +279,7 @@ public final class GatewayRequests {
             return Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN,
                     "this attempt has ended, or another one has taken its place"));
         }
-        return releases.readLlm()
-                ? Future.succeededFuture(task)
-                : Future.failedFuture(ReleaseCompatibility.llmUnreadable());
+        return Future.succeededFuture(task);
     }
 
     public void tick(long now) {

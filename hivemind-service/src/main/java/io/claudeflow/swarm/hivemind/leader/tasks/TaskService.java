@@ -196,8 +196,8 @@ public final class TaskService implements TaskRequests {
                         .orThrow();
             }
             return accepted(submissions.rerun(new HivemindCommand.RerunTask(uid, generation + 1, retry.all(),
-                    retry.parameters(), retry.budget().over(task.spec().llm().budget()), retry.corrections()),
-                    retry.items()))
+                    retry.parameters(), retry.budget().over(task.spec().llm().budget()), retry.corrections(),
+                    retry.items())))
                     .compose(_ -> find(caller, uid));
         }).map(this::seen);
     }
@@ -245,7 +245,7 @@ public final class TaskService implements TaskRequests {
 
     @Override
     public Future<Seen> decide(Caller caller, String uid, String id, boolean approved, String reason) {
-        // Without records no call waits, and replicas of an older release may not be able to read the command.
+        // Without records of language models, no call waits.
         return ofAnybody(caller, uid)
                 .compose(_ -> view.llm().isEmpty()
                         ? failed(ErrorCode.NOT_FOUND, "no call waits for approval")

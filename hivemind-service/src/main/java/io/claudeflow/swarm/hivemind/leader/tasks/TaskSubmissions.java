@@ -3,13 +3,11 @@ package io.claudeflow.swarm.hivemind.leader.tasks;
 import io.claudeflow.swarm.hivemind.leader.dispatch.Dispatcher;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
-import io.claudeflow.swarm.hivemind.leader.term.ReleaseCompatibility;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
-import io.claudeflow.swarm.hivemind.ledger.Registers;
 import io.claudeflow.swarm.hivemind.ledger.task.LedgerBytes;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskLimits;
@@ -42,18 +40,15 @@ public final class TaskSubmissions {
     private final Admission admission;
     private final TermProposer log;
     private final Dispatcher dispatch;
-    private final ReleaseCompatibility releases;
     private final StoredData storedData;
     private final LeaderMetrics meters;
 
-    public TaskSubmissions(String cluster, LedgerView view, TermProposer log, Dispatcher dispatch,
-            ReleaseCompatibility releases, StoredData storedData, LeaderMetrics meters, Admission admission) {
+    public TaskSubmissions(String cluster, LedgerView view, TermProposer log, Dispatcher dispatch, StoredData storedData, LeaderMetrics meters, Admission admission) {
         this.cluster = cluster;
         this.view = view;
         this.admission = admission;
         this.log = log;
         this.dispatch = dispatch;
-        this.releases = releases;
         this.storedData = storedData;
         this.meters = meters;
     }
@@ -118,19 +113,12 @@ public final class TaskSubmissions {
 
     /**
      * Writes a submitter's change of a task. Fails with Invalid when a changed spec comes too late or cannot be run: the task keeps its old
-     * spec. Fails with Unavailable while some replica cannot read a changed spec.
+     * spec. 
      */
     public Future<LedgerResult> update(LedgerCommand.Update update) {
         var known = view.task(update.taskUid());
         var spec = known == null || update.spec() == null ? update.spec() : withModels(update.spec(), known.spec());
         var budget = changed(known, update.budget());
-        if (isUnreadable(budget)) {
-            return Future.failedFuture(needsThisRelease("a changed budget"));
-        }
-        if (update.suspend() && known != null && TaskLimits.needsLlmLevel(known.spec())
-                && !view.registers().suspensionRules() && releases.readSuspensionLevel()) {
-            log.note(new LedgerCommand.WriteRegister(Registers.SUSPENSIONS, 0, "1"));
-        }
         var plain = new LedgerCommand.Update(update.taskUid(), update.generation(), update.suspend(), update.priority(),
                 null, budget);
         if (known == null || spec == null || update.generation() <= known.about().generation()
@@ -139,20 +127,13 @@ public final class TaskSubmissions {
         }
         var problem = known.begun() ? tooLate() : problemOfChange(known, spec);
         if (problem != null) {
-            // A change that can be tried again must not use up its generation.
-            return problem.code().equals(ErrorCode.UNAVAILABLE)
-                    ? Future.failedFuture(problem)
-                    : log.submit(plain).compose(_ -> Future.failedFuture(problem));
+            return log.submit(plain).compose(_ -> Future.failedFuture(problem));
         }
-        return releases.one()
-                ? change(known, spec,
-                        new LedgerCommand.Update(update.taskUid(), update.generation(), update.suspend(),
-                                update.priority(), spec, update.budget()))
-                        .compose(result -> result instanceof LedgerResult.Done
-                                ? Future.failedFuture(tooLate())
-                                : Future.succeededFuture(result))
-                : Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
-                        "replicas are away, or of an older release that does not know of changed tasks"));
+        var changed = new LedgerCommand.Update(update.taskUid(), update.generation(), update.suspend(),
+                update.priority(), spec, update.budget());
+        return change(known, spec, changed).compose(result -> result instanceof LedgerResult.Done
+                ? Future.failedFuture(tooLate())
+                : Future.succeededFuture(result));
     }
 
     /** A changed task keeps the default models that it has got, even if the swarm has others by now. */
@@ -163,14 +144,14 @@ public final class TaskSubmissions {
         return models.complete(changed);
     }
 
-    /** Writes a rerun that also repeats the items or subtasks with these names. Returns Done or Refused; fails as {@link #submit} does. */
-    public Future<LedgerResult> rerun(HivemindCommand.RerunTask rerun, List<String> items) {
+    /** Writes a rerun. Returns Done or Refused; fails as {@link #submit} does. */
+    public Future<LedgerResult> rerun(HivemindCommand.RerunTask rerun) {
         var known = view.task(rerun.taskUid());
         // The ledger refuses or ignores any other rerun, whose names may no longer match.
         var ended = known != null && known.terminal() && rerun.generation() > known.about().generation() ? known : null;
         List<String> named;
         try {
-            named = ended == null ? List.of() : NamedSteps.paths(ended, items);
+            named = ended == null ? List.of() : NamedSteps.paths(ended, rerun.items());
         } catch (SwarmException e) {
             return Future.failedFuture(e);
         }
@@ -187,27 +168,7 @@ public final class TaskSubmissions {
         return task == null || task.spec().llm().budget().equals(budget) ? null : budget;
     }
 
-    private boolean isUnreadable(@Nullable TaskBudget budget) {
-        return budget != null && !(budget.cost() == null ? releases.readDataLevel() : releases.readTurnLevel());
-    }
-
-    private static SwarmException needsThisRelease(String what) {
-        return new SwarmException(ErrorCode.UNAVAILABLE,
-                what + " needs all replicas of the hive-mind to be connected and of this release");
-    }
-
     private Future<LedgerResult> write(LedgerCommand.Rerun rerun) {
-        if (rerun.setsRepairs() && !releases.readRepairLevel()) {
-            return Future.failedFuture(needsThisRelease("a retry with repairs"));
-        }
-        if (rerun.needsBaselineLevel() && !releases.readBaselineLevel()) {
-            return Future
-                    .failedFuture(needsThisRelease(rerun.reopensVote() ? "a retry of a vote" : "a corrected script"));
-        }
-        if (!rerun.again().isEmpty() && !releases.readDataLevel() || isUnreadable(rerun.budget())) {
-            return Future.failedFuture(
-                    needsThisRelease(rerun.budget() == null ? "making lost data again" : "a changed budget"));
-        }
         var known = view.task(rerun.taskUid());
         var misfit = known == null ? null : TaskScripts.problem(known.spec(), rerun.corrections());
         if (misfit != null) {
@@ -216,9 +177,8 @@ public final class TaskSubmissions {
         var problem = known == null
                 ? null
                 : problemOfChange(known, rerun.applyTo(known.spec()));
-        var obstacle = problem == null ? releases.rerunsUnreadable() : problem;
-        if (obstacle != null) {
-            return Future.failedFuture(obstacle);
+        if (problem != null) {
+            return Future.failedFuture(problem);
         }
         return known == null
                 ? log.submit(rerun)
@@ -265,24 +225,6 @@ public final class TaskSubmissions {
             }
         }
         var excess = TaskLimits.problem(about.spec());
-        if (excess != null) {
-            return new SwarmException(ErrorCode.INVALID, excess);
-        }
-        if (TaskLimits.wide(about.spec()) && !releases.readWideTasks()) {
-            return new SwarmException(ErrorCode.UNAVAILABLE,
-                    "subtasks: a task of more than 1,023 runs needs all replicas to be"
-                            + " connected and of this release; try again when all replicas are ready");
-        }
-        if (about.spec().hasLaterFields() && !releases.readDataLevel()
-                || about.spec().hasTurnFields() && !releases.readTurnLevel()) {
-            return needsThisRelease("a field of the task");
-        }
-        if (TaskLimits.needsRerunLevel(about.spec())) {
-            return releases.rerunsUnreadable();
-        }
-        return TaskLimits.needsLlmLevel(about.spec()) && !releases.readLlm()
-                ? ReleaseCompatibility.llmUnreadable()
-                : null;
+        return excess == null ? null : new SwarmException(ErrorCode.INVALID, excess);
     }
-
 }

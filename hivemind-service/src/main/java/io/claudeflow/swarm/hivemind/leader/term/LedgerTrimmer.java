@@ -24,17 +24,15 @@ public final class LedgerTrimmer {
     private final LedgerSize size;
     private final Admission admission;
     private final TermProposer log;
-    private final ReleaseCompatibility releases;
     private final Registers registers;
     private boolean writing;
     /** At the last check. A ledger that is too large but does not grow, as after an upgrade, is left alone. */
     private long interimBytes;
 
-    public LedgerTrimmer(LedgerView view, Admission admission, TermProposer log, ReleaseCompatibility releases) {
+    public LedgerTrimmer(LedgerView view, Admission admission, TermProposer log) {
         this.size = view.size();
         this.admission = admission;
         this.log = log;
-        this.releases = releases;
         this.registers = view.registers();
         this.interimBytes = size.interimBytes();
     }
@@ -68,7 +66,7 @@ public final class LedgerTrimmer {
                 excess -= oldest.bytes();
             }
         }
-        return uids.isEmpty() || !releases.readDataLevel()
+        return uids.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new LedgerCommand.Evict(uids));
     }

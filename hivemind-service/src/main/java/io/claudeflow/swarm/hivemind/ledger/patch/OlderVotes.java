@@ -21,22 +21,6 @@ import java.util.stream.Stream;
 public final class OlderVotes {
     private OlderVotes() {}
 
-    /** Returns the rules with all features that the replicas read. Empty if the task has asked for one that they do not, so that its vote has to wait. */
-    public static Optional<VotingRules> supportedRules(Task task, VotingRules rules, boolean readBaseline,
-            boolean readRepairs, boolean readProof, boolean readGroups) {
-        int repairs = PatchSettings.repairLimit(task);
-        boolean needsRepairs = repairs > 0 && task.spec().consensus().fields().containsKey(VotingRules.REPAIRS);
-        boolean needsProof = Stream
-                .of(VotingRules.REQUIRE_PROOF, VotingRules.STOP_IF_PASSING, VotingRules.STOP_IF_MISSING)
-                .anyMatch(field -> PatchSettings.isOn(task, field, false));
-        if (needsRepairs && !readRepairs || needsProof && !readProof || PatchSettings.takesTurns(task) && !readGroups) {
-            return Optional.empty();
-        }
-        var supported = readBaseline ? rules.withCheckRules().withRepairs(readRepairs ? repairs : 0) : rules;
-        return Optional
-                .of(!readProof ? supported : readGroups ? supported.withProof().withGroups() : supported.withProof());
-    }
-
     static boolean lacksBaseline(VotingRules rules) {
         return !rules.hasCheckRules();
     }
@@ -46,13 +30,13 @@ public final class OlderVotes {
     }
 
     /** This is also true for a task without a vote on patches. */
-    public static boolean lacksProof(Task task) {
+    static boolean lacksProof(Task task) {
         var root = task.step("");
         return root == null || root.work().proofVote() == null;
     }
 
     /** This is also true for a task without a vote on patches. */
-    public static boolean lacksGroups(Task task) {
+    static boolean lacksGroups(Task task) {
         var root = task.step("");
         var vote = root == null ? null : root.work().proofVote();
         return vote == null || !vote.usesGroups();

@@ -100,4 +100,9 @@ public final class PatchSettings {
         var value = task.spec().consensus().fields().get(field);
         return value == null ? byDefault : Boolean.parseBoolean(value);
     }
+
+    /** Adds the rules for patches to those of a new vote. The log names them, because it also holds votes that lack some of them. */
+    public static VotingRules withPatchRules(Task task, VotingRules rules) {
+        return rules.withCheckRules().withRepairs(repairLimit(task)).withProof().withGroups();
+    }
 }

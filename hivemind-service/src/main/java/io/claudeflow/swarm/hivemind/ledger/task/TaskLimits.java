@@ -2,7 +2,6 @@ package io.claudeflow.swarm.hivemind.ledger.task;
 
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
-import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +24,7 @@ public final class TaskLimits {
 
     private TaskLimits() {}
 
-    /** Whether a task needs {@code LedgerEntry.WIDE_LEVEL}. The rules that came with that level apply to such tasks only. */
+    /** Whether a task has so many runs that the ledger keeps less of each result and checkpoint. */
     public static boolean wide(TaskSpec spec) {
         return runs(spec) > NARROW_RUNS;
     }
@@ -74,20 +73,5 @@ public final class TaskLimits {
     /** The length of a text in UTF-8. */
     static int bytes(String text) {
         return text.isEmpty() ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
-    }
-
-    /** Whether a task needs {@code LedgerEntry.LLM_LEVEL}. */
-    public static boolean needsLlmLevel(TaskSpec spec) {
-        return spec.usesLlm() || !spec.llm().equals(LlmSettings.NONE)
-                || spec.workflow()
-                        .subtasks()
-                        .stream()
-                        .anyMatch(subtask -> subtask.executor() != null || subtask.answer() != null);
-    }
-
-    /** Whether a task needs {@code LedgerEntry.RERUN_LEVEL}. */
-    public static boolean needsRerunLevel(TaskSpec spec) {
-        return !spec.artifacts().isEmpty() || !spec.referencedVariables().isEmpty()
-                || spec.workflow().subtasks().stream().anyMatch(subtask -> subtask.itemsFrom() != null);
     }
 }

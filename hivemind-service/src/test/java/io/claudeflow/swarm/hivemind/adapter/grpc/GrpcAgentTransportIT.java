@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
@@ -175,28 +174,11 @@ class GrpcAgentTransportIT {
         assertEquals(java.util.Set.of("witness"), replica(0).heard.keySet());
     }
 
-    /** A replica of the previous release does not report what it can read. */
-    @Test
-    void theLeaderKnowsWhatEachFollowerReadsOfTheLedger() {
-        replica(0).leader(0, 1);
-        replica(1).leader(0, 1);
-        var welcomed = linkOfAnOlderReplica();
-        await().until(welcomed::succeeded);
-
-        await().untilAsserted(() -> assertEquals(List.of(LedgerEntry.FEATURE_LEVEL, 0),
-                List.of(replica(0).transport.ledgerLevel(1), replica(0).transport.ledgerLevel(2))));
-        replica(2).leader(0, 1);
-        await().until(() -> replica(0).transport.ledgerLevel(2) == LedgerEntry.FEATURE_LEVEL);
-        replica(1).stop();
-        group.remove(1);
-        await().until(() -> replica(0).transport.ledgerLevel(1) == 0);
-    }
-
     @Test
     void aFollowerThatDoesNotReadLosesItsLinkInANewTerm() {
         replica(0).leader(0, 1);
         var errors = new CopyOnWriteArrayList<GrpcError>();
-        var link = linkOfAnOlderReplica().map(response -> response.pause().errorHandler(errors::add));
+        var link = rawLink().map(response -> response.pause().errorHandler(errors::add));
         await().until(link::succeeded);
 
         replica(0).leader(0, 2);
@@ -264,7 +246,7 @@ class GrpcAgentTransportIT {
         transport.leader(0, 1, null);
     }
 
-    private Future<GrpcClientResponse<PeerFrames, PeerFrames>> linkOfAnOlderReplica() {
+    private Future<GrpcClientResponse<PeerFrames, PeerFrames>> rawLink() {
         var hello = PeerHello.newBuilder()
                 .setReplica(2)
                 .setGroupId(TestReplica.GROUP)

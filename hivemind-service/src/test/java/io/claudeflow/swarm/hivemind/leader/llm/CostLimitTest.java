@@ -49,9 +49,7 @@ class CostLimitTest extends TestLeader {
                 .script("Why?")
                 .llm(LlmSettings.NONE.with(new TaskBudget(null, null, BigDecimal.valueOf(3))))
                 .build();
-        ask(HivemindCommand.WithNewFields
-                .ifNeeded(Fixtures.submitTask("t", TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")))
-                .await();
+        ask(Fixtures.submitTask("t", TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")).await();
     }
 
     private Future<HivemindReply> ask(HivemindCommand command) {

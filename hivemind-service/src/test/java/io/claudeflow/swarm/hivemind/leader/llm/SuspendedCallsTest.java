@@ -7,11 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
-import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
-import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
@@ -27,7 +24,6 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What the suspension of a task does to its calls of models. */
@@ -81,19 +77,6 @@ class SuspendedCallsTest extends PromptFixture {
 
         assertEquals(StepPhase.CANCELLING, task("t").root().phase());
         assertTrue(task("t").root().deadline() - time > Duration.ofMinutes(30).toMillis());
-    }
-
-    @Test
-    void aReplicaOfTheEarlierReleaseKeepsTheEarlierRule() {
-        levels.put(1, LedgerEntry.TURN_LEVEL);
-        group = new UnchangingGroup(new RaftGroup.Members(
-                List.of(new RaftGroup.Peer("0", 0, "host:1"), new RaftGroup.Peer("1", 1, "host:2")), "0",
-                Set.of("0", "1")));
-        run("t", PROMPT);
-
-        suspend("t", 2, true);
-
-        assertTrue(task("t").root().deadline() - time < Duration.ofMinutes(1).toMillis());
     }
 
     @Test

@@ -115,9 +115,10 @@ class TaskDataTest extends TestLeader {
 
     /** Returns the steps that have no result afterwards. */
     private String retry(String... items) {
-        var rerun = new HivemindCommand.RerunTask("t", task().about().generation() + 1, false, Map.of(), null, Map.of());
+        var rerun = new HivemindCommand.RerunTask("t", task().about().generation() + 1, false, Map.of(), null, Map.of(),
+                List.of(items));
         var answer = leader.role()
-                .handle(items.length == 0 ? rerun : new HivemindCommand.RerunItems(rerun, List.of(items)));
+                .handle(rerun);
         commit();
         assertTrue(answer.succeeded(), answer::toString);
         return task().steps()

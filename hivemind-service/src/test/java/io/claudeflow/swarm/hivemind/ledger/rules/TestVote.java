@@ -6,7 +6,6 @@ import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
-import io.claudeflow.swarm.hivemind.ledger.patch.OlderVotes;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
@@ -54,7 +53,7 @@ final class TestVote {
         var rules = VotingRules
                 .of(VotingRules.edition(AnswerVote.rules(task().spec(), DecisionSettings.NONE).settings(), true));
         ledger.apply(new LedgerCommand.Elect("t",
-                OlderVotes.supportedRules(task(), rules, true, true, true, true).orElseThrow(),
+                PatchSettings.withPatchRules(task(), rules),
                 PatchSettings.electorate(rules)));
     }
 

@@ -22,10 +22,6 @@ public final class AgentVariables {
     public static final String PATCH = "SWARM_PATCH";
     /** In the agent of a local swarm: the folders that a sandbox hides, joined by colons. */
     public static final String PRIVATE_FOLDERS = "SWARM_PRIVATE_FOLDERS";
-    /** Follows the executor of a step with later fields, so that an agent of release 0.1.0 refuses it instead of ignoring them. */
-    public static final String NEEDS_NEW_AGENT = " with fields that need a newer agent image";
-    /** Follows the executor of a step whose task names its models, so that an agent of release 0.5.0 refuses it instead of using its own model. */
-    public static final String NEEDS_MODEL_AGENT = " with languageModels, which need a newer agent image";
 
     /** In a script: the task's name, Kubernetes namespace and UID, the attempt (from 1), and the agent's name. */
     public static final String TASK_NAME = "SWARM_TASK";

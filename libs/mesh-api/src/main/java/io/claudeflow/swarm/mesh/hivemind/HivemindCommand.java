@@ -103,50 +103,15 @@ public sealed interface HivemindCommand {
      * @param all false: only the steps that did not complete
      * @param parameters added to the task's, or in their place
      * @param corrections see {@link TaskScripts}
+     * @param items the names of items or subtasks that run again even if they have completed; Invalid if a name matches none
      */
     record RerunTask(String taskUid, long generation, boolean all, Map<String, String> parameters,
-            @Nullable TaskBudget budget, Map<String, String> corrections) implements HivemindCommand {
+            @Nullable TaskBudget budget, Map<String, String> corrections, List<String> items)
+            implements
+                HivemindCommand {
         public RerunTask {
             parameters = Map.copyOf(parameters);
-            // Earlier releases send none.
-            corrections = corrections == null ? Map.of() : Map.copyOf(corrections);
-        }
-
-    }
-
-    /** A rerun with corrections. A leader of release 0.2.0 would ignore those in a RerunTask, whereas it cannot read this command. */
-    record CorrectTask(RerunTask rerun) implements HivemindCommand {}
-
-    /** Carries a command with a task's models, its turns or its limit on cost. A leader of 0.5.0 would ignore or reject these fields, whereas it cannot read this command. */
-    record WithNewFields(HivemindCommand command) implements HivemindCommand {
-        /** Returns the command itself if a leader of 0.5.0 reads all of it. */
-        public static HivemindCommand ifNeeded(HivemindCommand command) {
-            return hasNewFields(command) ? new WithNewFields(command) : command;
-        }
-
-        private static boolean hasNewFields(HivemindCommand command) {
-            return switch (command) {
-                case SubmitTask submit -> hasNewFields(submit.spec());
-                case UpdateTask update -> hasNewFields(update.spec()) || limitsCost(update.budget());
-                case RerunTask rerun -> limitsCost(rerun.budget());
-                case CorrectTask corrected -> hasNewFields(corrected.rerun());
-                case RerunItems items -> hasNewFields(items.rerun());
-                default -> false;
-            };
-        }
-
-        private static boolean hasNewFields(@Nullable TaskSpec spec) {
-            return spec != null && spec.hasTurnFields();
-        }
-
-        private static boolean limitsCost(@Nullable TaskBudget budget) {
-            return budget != null && budget.cost() != null;
-        }
-    }
-
-    /** A rerun that also repeats the named items; Invalid if a name matches none. A leader of 0.4.0 cannot read it, and so cannot ignore them. */
-    record RerunItems(RerunTask rerun, List<String> items) implements HivemindCommand {
-        public RerunItems {
+            corrections = Map.copyOf(corrections);
             items = List.copyOf(items);
         }
     }
@@ -316,8 +281,7 @@ public sealed interface HivemindCommand {
 
     /**
      * Compare-and-set of a register. Key: the whole command. Answer: Register, with its state afterwards: this write was applied if the
-     * version is {@code expected + 1} and the value is the one that was sent. Fails as Invalid or Exhausted beyond the limits, and as
-     * Unavailable while a replica of an older release that does not know registers is a voter; then nothing was written.
+     * version is {@code expected + 1} and the value is the one that was sent. Fails as Invalid or Exhausted beyond the limits.
      *
      * @param name     1 to 63 characters; there are at most 100 registers, and they are never deleted
      * @param expected the expected version; 0: never written

@@ -205,17 +205,6 @@ public record TaskSpec(String executor, String script, Map<String, String> param
         return votesOnPatches() && checked() && usesLlm();
     }
 
-    /** Whether it has fields that release 0.1.0 would ignore. */
-    public boolean hasLaterFields() {
-        return !agentFields.isEmpty() || !onExit.isEmpty() || !workspace.equals(Workspace.NONE);
-    }
-
-    /** Whether it has models, a limit on cost, or settings for turns, none of which release 0.5.0 knows. */
-    public boolean hasTurnFields() {
-        return !llm.models().isEmpty() || llm.cost() != null || consensus.fields().containsKey("inTurn")
-                || consensus.fields().containsKey("patchReview");
-    }
-
     /** Whether a script checks the answers before the agents vote on them. */
     public boolean checked() {
         return consensus.fields().containsKey(CHECK);

@@ -54,13 +54,11 @@ public final class BusTaskDirectory implements TaskDirectory {
                         cause)));
     }
 
-    /** A leader of an older release refuses the command as Invalid. */
     @Override
     public Future<Optional<HivemindReply.Artifacts>> artifacts(String taskUid, Set<String> subtasks) {
         return leader.ask(new HivemindCommand.ReadArtifacts(taskUid, subtasks), HivemindReply.Artifacts.class)
                 .map(Optional::of)
-                .recover(cause -> cause instanceof SwarmException known
-                        && Set.of(ErrorCode.NOT_FOUND, ErrorCode.INVALID).contains(known.code())
+                .recover(cause -> SwarmException.hasCode(cause, ErrorCode.NOT_FOUND)
                                 ? Future.succeededFuture(Optional.empty())
                                 : Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
                                         "the hive-mind does not say which artifacts the task has: "
@@ -86,14 +84,11 @@ public final class BusTaskDirectory implements TaskDirectory {
                 .otherwise(cause -> !SwarmException.hasCode(cause, ErrorCode.FORBIDDEN));
     }
 
-    /** A leader of an older release refuses the command as Invalid, and the write is then allowed as in that release. */
     @Override
     public Future<Void> requireHolder(String taskUid, String agent) {
         return leader.ask(new HivemindCommand.CheckHolder(taskUid, agent), HivemindReply.Committed.class)
                 .<Void>mapEmpty()
-                .recover(cause -> SwarmException.hasCode(cause, ErrorCode.INVALID)
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(SwarmException.hasCode(cause, ErrorCode.FORBIDDEN)
+                .recover(cause -> Future.failedFuture(SwarmException.hasCode(cause, ErrorCode.FORBIDDEN)
                                 ? cause
                                 : new SwarmException(ErrorCode.UNAVAILABLE,
                                         "the hive-mind does not say which agents run the task: " + cause.getMessage(),

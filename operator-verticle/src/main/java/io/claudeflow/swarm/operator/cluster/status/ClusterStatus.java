@@ -15,6 +15,7 @@ import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.cluster.resources.RaftBootstrap;
 import io.claudeflow.swarm.operator.cluster.resources.RaftVoters;
+import io.claudeflow.swarm.operator.cluster.upgrade.UpgradePlan;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
@@ -108,6 +109,7 @@ public final class ClusterStatus {
         return SwarmClusterStatus.builder()
                 .phase(phase(ready, degraded))
                 .observedGeneration(generation)
+                .release(UpgradePlan.release(observed))
                 .replicas(made)
                 .selector(Labels.countedSelector(names.cluster()))
                 .agents(new AgentCounts(objects.agentsWanted(), made, connected(), joined()))

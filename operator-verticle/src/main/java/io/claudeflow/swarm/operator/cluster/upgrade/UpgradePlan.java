@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the operator applies now, so that the services of a swarm never run two releases.
@@ -50,7 +51,7 @@ public record UpgradePlan(List<HasMetadata> mesh, List<Pod> trialPods, Optional<
                 .map(PodTemplateSpec::getMetadata)
                 .filter(meta -> !UNMARKED.contains(component(meta)))
                 .forEach(meta -> meta.getAnnotations().put(Labels.RELEASE, Release.VERSION));
-        if (observed.hivemind() != null && !runsThisRelease(observed)) {
+        if (!Release.isCurrent(release(observed))) {
             var trials = TrialPods.desired(cluster, desired, observed, images);
             // Without a mesh operator, the status of a task would say Running forever.
             var obstacle = untried(trials, pods).or(() -> observed.meshOperatorReady()
@@ -68,10 +69,12 @@ public record UpgradePlan(List<HasMetadata> mesh, List<Pod> trialPods, Optional<
                 Optional.of(stage(ConditionCatalog.RESTARTING, "The hive-mind and the services are restarting.")));
     }
 
-    /** Whether the hive-mind's StatefulSet exists and has the template of this release. */
-    public static boolean runsThisRelease(ObservedResources observed) {
+    /** The release of the hive-mind's template, or null if that release wrote no mark. A swarm without a hive-mind gets this release. */
+    public static @Nullable String release(ObservedResources observed) {
         var hivemind = observed.hivemind();
-        return hivemind != null && ClusterObjects.template(hivemind).anyMatch(template -> isCurrent(template.getMetadata()));
+        return hivemind == null
+                ? Release.VERSION
+                : hivemind.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.RELEASE);
     }
 
     private static Optional<ConditionState> untried(List<Pod> trials, List<Pod> pods) {

@@ -40,10 +40,6 @@ public enum CommandTrigger {
     TASK_CHANGED(UpdateTask.class),
     /** {@code spec.rerun.number} of a SwarmTask that has ended was raised. */
     TASK_RERUN(RerunTask.class),
-    /** The same with corrected scripts. */
-    TASK_CORRECTED(HivemindCommand.CorrectTask.class),
-    /** The same with {@code spec.rerun.items}. */
-    TASK_ITEMS_RERUN(HivemindCommand.RerunItems.class),
     /** The watch reports a change of an attempt's Job or of its pod. */
     JOB_SEEN(JobReport.class),
     /** The final state of a SwarmTask is in its status, and the ledger need not keep its steps any longer. */

@@ -68,7 +68,6 @@ public final class ArtifactSweep implements AutoCloseable {
             if (rounds++ % ROUNDS_PER_SWEEP == 0) {
                 memory.ask(new MemoryCommand.SweepTaskData());
             }
-            // This comes last, because a gateway of release 0.5.0 refuses it.
             if (memory.ask(new MemoryCommand.ReadFileSpace()) instanceof MemoryReply.Files(var files)) {
                 var before = folder;
                 folder = MemorySpace.of(files).orElse(null);

@@ -72,18 +72,9 @@ final class TaskRerun {
     /** Returns why the rerun is refused if the task's uploads are gone, or null. From then on, they stay until it ends. Blocks. */
     static @Nullable String lostInputs(SwarmTask task, MemoryGateway memory) {
         var uploads = List.copyOf(UploadUse.of(task));
-        try {
-            return uploads.isEmpty()
-                    || !(memory.ask(
-                            new MemoryCommand.ClaimUploads(uploads)) instanceof MemoryReply.ArtifactOwners(var gone))
-                    || gone.isEmpty() ? null : JobLabel.inputsGone(UploadUse.job(task));
-        } catch (SwarmException e) {
-            // A gateway of release 0.5.0 refuses the command, and deletes no upload that a task names.
-            if (!e.code().equals(ErrorCode.INVALID)) {
-                throw e;
-            }
-            return null;
-        }
+        return !uploads.isEmpty()
+                && memory.ask(new MemoryCommand.ClaimUploads(uploads)) instanceof MemoryReply.ArtifactOwners(var gone)
+                && !gone.isEmpty() ? JobLabel.inputsGone(UploadUse.job(task)) : null;
     }
 
     /** Blocks. Returns why the rerun is refused, or null. */
@@ -100,16 +91,8 @@ final class TaskRerun {
         try {
             var command = new HivemindCommand.RerunTask(task.ledgerUid(), meta.getGeneration(),
                     Boolean.TRUE.equals(rerun.all()), rerun.parameters(),
-                    TaskSpecMapper.budget(task.getSpec()), corrections);
-            var trace = TraceContext.ofUid(task.ledgerUid());
-            if (!rerun.items().isEmpty()) {
-                hivemind.ask(CommandTrigger.TASK_ITEMS_RERUN, new HivemindCommand.RerunItems(command, rerun.items()),
-                        trace);
-            } else if (!corrections.isEmpty()) {
-                hivemind.ask(CommandTrigger.TASK_CORRECTED, new HivemindCommand.CorrectTask(command), trace);
-            } else {
-                hivemind.ask(CommandTrigger.TASK_RERUN, command, trace);
-            }
+                    TaskSpecMapper.budget(task.getSpec()), corrections, rerun.items());
+            hivemind.ask(CommandTrigger.TASK_RERUN, command, TraceContext.ofUid(task.ledgerUid()));
             return null;
         } catch (SwarmException e) {
             if (e.code().blame() != ErrorCode.Blame.USER) {

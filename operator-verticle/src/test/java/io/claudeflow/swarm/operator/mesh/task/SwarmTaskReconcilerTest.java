@@ -290,7 +290,7 @@ class SwarmTaskReconcilerTest extends ReconcilerFixture {
         reconciled();
         assertEquals(
                 List.of(new HivemindCommand.RerunTask(task.getMetadata().getUid(), 2, true, Map.of("a", "b"),
-                        TaskBudget.NONE, Map.of())),
+                        TaskBudget.NONE, Map.of(), List.of())),
                 swarm.ledger.received(HivemindCommand.RerunTask.class));
         assertEquals(List.of(), submitted());
     }

@@ -24,6 +24,8 @@ public record SwarmClusterStatus(
         @Nullable Phase phase,
         @JsonPropertyDescription("Generation of the spec that this status describes.") //
         @Nullable Long observedGeneration,
+        @JsonPropertyDescription("Release that the swarm runs.") //
+        @Nullable String release,
         @JsonPropertyDescription("Agents that the cluster has made; for kubectl scale.") //
         @StatusReplicas @Nullable Integer replicas,
         @JsonPropertyDescription("Label selector of the agents that the cluster has made; for kubectl scale.") //
@@ -85,6 +87,7 @@ public record SwarmClusterStatus(
     public static final class Builder {
         private @Nullable Phase phase;
         private @Nullable Long observedGeneration;
+        private @Nullable String release;
         private @Nullable Integer replicas;
         private @Nullable String selector;
         private @Nullable AgentCounts agents;
@@ -99,6 +102,7 @@ public record SwarmClusterStatus(
         private Builder(SwarmClusterStatus from) {
             phase = from.phase;
             observedGeneration = from.observedGeneration;
+            release = from.release;
             replicas = from.replicas;
             selector = from.selector;
             agents = from.agents;
@@ -116,6 +120,11 @@ public record SwarmClusterStatus(
 
         public Builder observedGeneration(@Nullable Long value) {
             observedGeneration = value;
+            return this;
+        }
+
+        public Builder release(@Nullable String value) {
+            release = value;
             return this;
         }
 
@@ -160,7 +169,7 @@ public record SwarmClusterStatus(
         }
 
         public SwarmClusterStatus build() {
-            return new SwarmClusterStatus(phase, observedGeneration, replicas, selector, agents, mesh, autoscaling,
+            return new SwarmClusterStatus(phase, observedGeneration, release, replicas, selector, agents, mesh, autoscaling,
                     backups, endpoints, conditions);
         }
     }

@@ -177,7 +177,7 @@ public final class BusHivemind implements HivemindClient {
 
     @Override
     public Future<HivemindReply> send(CommandTrigger row, HivemindCommand command, TraceContext trace) {
-        var call = new Call(HivemindCommand.WithNewFields.ifNeeded(row.checked(command)), trace,
+        var call = new Call(row.checked(command), trace,
                 System.nanoTime() + LONGEST.toNanos());
         attempt(call, 0);
         return call.promise.future();
