@@ -3353,6 +3353,9 @@ spec:
                 - Ready
                 - Starting
                 type: string
+              release:
+                description: Release that the swarm runs.
+                type: string
               replicas:
                 description: Agents that the cluster has made; for kubectl scale.
                 type: integer

@@ -61,8 +61,7 @@ class GoldenReplayTest {
     }
 
     @Test
-    void theSnapshotHasLevel10AndIsWrittenAgainWithoutLoss() throws IOException {
-        assertEquals(10, FeatureLevels.level(snapshot));
+    void theSnapshotIsWrittenAgainWithoutLoss() throws IOException {
         assertEquals(snapshot, SnapshotCodec.read(new ByteArrayInputStream(bytes(snapshot))));
     }
 

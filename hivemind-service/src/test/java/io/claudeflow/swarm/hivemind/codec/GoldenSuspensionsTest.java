@@ -49,7 +49,6 @@ class GoldenSuspensionsTest {
 
         assertEquals(ENTRY, EntryCodec.read(ByteBuffer.wrap(golden)));
         assertArrayEquals(golden, EntryCodec.write(ENTRY));
-        assertEquals(12, FeatureLevels.level(RULES));
     }
 
     @Test
@@ -60,7 +59,6 @@ class GoldenSuspensionsTest {
         var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-12.bin", bytes(ledger.image()))));
 
         assertEquals(ledger.image(), image);
-        assertEquals(12, FeatureLevels.level(image));
         var conversation = task(image, "t").root();
         assertEquals(StepPhase.CANCELLING, conversation.phase());
         assertTrue(conversation.deadline() > Duration.ofHours(1).toMillis());

@@ -86,14 +86,14 @@ class GoldenTest {
         assertArrayEquals(golden, EntryCodec.write(LLM_ENTRY));
         var ledger = new Ledger(LedgerImage.empty(1));
         ledger.apply(LLM_ENTRY);
-        assertEquals(List.of(5, 2, 1), List.of(FeatureLevels.level(ledger.image()),
-                ledger.image().llm().accounts().size(), ledger.image().llm().pauses().size()));
+        assertEquals(List.of(2, 1),
+                List.of(ledger.image().llm().accounts().size(), ledger.image().llm().pauses().size()));
         assertEquals(ledger.image(),
                 SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-5.bin", bytes(ledger.image())))));
     }
 
     @Test
-    void theDefaultBudgetNeedsNoNewLevel() throws IOException {
+    void theDefaultBudget() throws IOException {
         var about = new Task.About("t", TaskOrigin.CLIENT, "ns", "t", "user", 1, Samples.SPEC, "").withDefaultBudget();
         var entry = new LedgerEntry(2, 1, 1, 1, 1, List.of(new LedgerCommand.Submit(about, null)));
 
@@ -102,7 +102,7 @@ class GoldenTest {
     }
 
     @Test
-    void namesOfPeopleNeedNoNewLevel() throws IOException {
+    void namesOfPeople() throws IOException {
         var commands = new ArrayList<>(LLM_ENTRY.commands().subList(0, 6));
         commands.add(new LedgerCommand.DecideApproval("t", "id", true, "ada", "fine", true));
         commands.add(new LedgerCommand.Submit(
@@ -141,8 +141,7 @@ class GoldenTest {
         assertArrayEquals(golden, EntryCodec.write(RERUN_ENTRY));
         var ledger = new Ledger(LedgerImage.empty(1));
         ledger.apply(RERUN_ENTRY);
-        assertEquals(List.of(6, 4),
-                List.of(FeatureLevels.level(ledger.image()), ledger.image().tasks().getFirst().steps().size()));
+        assertEquals(4, ledger.image().tasks().getFirst().steps().size());
         assertEquals(ledger.image(),
                 SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-6.bin", bytes(ledger.image())))));
     }
@@ -169,7 +168,6 @@ class GoldenTest {
         var golden = golden("entry-7.bin", EntryCodec.write(entry));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden)));
         assertArrayEquals(golden, EntryCodec.write(entry));
-        assertEquals(List.of(2, 2, 2, 2, 7, 7), entry.commands().stream().map(FeatureLevels::level).toList());
 
         var ledger = new Ledger(LedgerImage.empty(1));
         ledger.apply(entry);
@@ -183,7 +181,6 @@ class GoldenTest {
     void aSnapshotOfRelease030() throws IOException {
         var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-8-release.bin", null)));
 
-        assertEquals(8, FeatureLevels.level(image));
         var checked = image.tasks()
                 .stream()
                 .filter(task -> task.about().name().equals("checked"))
@@ -226,7 +223,6 @@ class GoldenTest {
         assertArrayEquals(golden, EntryCodec.write(entry));
         var ledger = new Ledger(LedgerImage.empty(1));
         ledger.apply(entry);
-        assertEquals(4, FeatureLevels.level(ledger.image()));
         assertEquals(ledger.image(),
                 SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-4.bin", bytes(ledger.image())))));
     }
@@ -322,7 +318,6 @@ class GoldenTest {
         var entry = new LedgerEntry(7, 1, 1, 1, 1, List.of(submit));
         assertEquals(entry,
                 EntryCodec.read(ByteBuffer.wrap(golden("entry-7-" + file + ".bin", EntryCodec.write(entry)))));
-        assertEquals(7, FeatureLevels.level(submit));
     }
 
     @Test
@@ -351,6 +346,5 @@ class GoldenTest {
         var entry = new LedgerEntry(7, 1, 1, 1, 1, List.of(update, rerun, new LedgerCommand.CountUsage(1, "t", usage, 0,
                 List.of(new ModelUsage("m", usage, new BigDecimal("0.00012"), CostBasis.NONE)))));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-7-budgets.bin", EntryCodec.write(entry)))));
-        assertEquals(List.of(7, 7), List.of(FeatureLevels.level(update), FeatureLevels.level(rerun)));
     }
 }

@@ -60,8 +60,7 @@ class GoldenVotesTest {
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8.bin", EntryCodec.write(entry)))));
         var ledger = new Ledger(LedgerImage.empty(1));
         ledger.apply(entry);
-        assertEquals(List.of(8, 6),
-                List.of(FeatureLevels.level(ledger.image()), ledger.image().tasks().getFirst().steps().size()));
+        assertEquals(6, ledger.image().tasks().getFirst().steps().size());
         assertEquals(ledger.image(),
                 SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-8.bin", bytes(ledger.image())))));
     }
@@ -89,12 +88,10 @@ class GoldenVotesTest {
                 Fixtures.stepFinished(check, "a", LedgerCommand.Ending.FAILED, 1, "red", false, 7, ""),
                 Fixtures.rerun("other", 2, false, Map.of(), List.of(), null, Map.of("repairs", "1"), true)));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-9.bin", EntryCodec.write(entry)))));
-        assertEquals(2, entry.commands().stream().filter(command -> FeatureLevels.level(command) == 9).count());
         var ledger = new Ledger(LedgerImage.empty(1));
         ledger.apply(entry);
         var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-9.bin", bytes(ledger.image()))));
         assertEquals(ledger.image(), image);
-        assertEquals(9, FeatureLevels.level(image));
         assertEquals(1,
                 Objects.requireNonNull(image.tasks().getFirst().step("candidate/0")).work().failedPatches().size());
     }
@@ -127,12 +124,10 @@ class GoldenVotesTest {
         }
         var entry = new LedgerEntry(10, 1, 1, 1, 1, commands);
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-10.bin", EntryCodec.write(entry)))));
-        assertEquals(10, FeatureLevels.level(commands.get(2)));
         var ledger = new Ledger(LedgerImage.empty(1));
         ledger.apply(entry);
         var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-10.bin", bytes(ledger.image()))));
         assertEquals(ledger.image(), image);
-        assertEquals(10, FeatureLevels.level(image));
         assertEquals(Step.FailedPatch.Next.ADD_TEST,
                 Objects.requireNonNull(image.tasks().getFirst().step("candidate/0"))
                         .work()
@@ -172,12 +167,10 @@ class GoldenVotesTest {
         }
         var entry = new LedgerEntry(11, 1, 1, 1, 1, commands);
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-11.bin", EntryCodec.write(entry)))));
-        assertEquals(List.of(11, 11), commands.subList(1, 3).stream().map(FeatureLevels::level).toList());
         var ledger = new Ledger(LedgerImage.empty(1));
         ledger.apply(entry);
         var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-11.bin", bytes(ledger.image()))));
         assertEquals(ledger.image(), image);
-        assertEquals(11, FeatureLevels.level(image));
         assertEquals("the reviewer objects: It returns 12",
                 VoteSummary.allCandidates(image.tasks().getFirst()).getFirst().whyNot());
     }
@@ -202,7 +195,6 @@ class GoldenVotesTest {
     void aSnapshotOfRelease040() throws IOException {
         var image = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-9-release.bin", null)));
 
-        assertEquals(9, FeatureLevels.level(image));
         assertEquals(List.of("borrows", "llm-check", "long", "paused", "repairs"),
                 image.tasks().stream().map(task -> task.about().name()).sorted().toList());
         var paused = image.tasks()
@@ -221,6 +213,5 @@ class GoldenVotesTest {
                 Samples.submit("t", TaskOrigin.CLIENT, Samples.SPEC.toBuilder().warnings(List.of("unused")).build()),
                 Fixtures.rerun("t", 2, false, Map.of(), List.of(), null, Map.of("check", "true"), true)));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8-rerun.bin", EntryCodec.write(entry)))));
-        assertEquals(List.of(2, 8), entry.commands().stream().map(FeatureLevels::level).toList());
     }
 }

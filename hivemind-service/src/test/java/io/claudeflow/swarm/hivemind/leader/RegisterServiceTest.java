@@ -59,16 +59,16 @@ class RegisterServiceTest extends TestLeader {
         refused(ErrorCode.INVALID, new WriteRegister("r", -1, "a"));
         assertEquals(new Register("é".repeat(2_048), 1),
                 ask(new WriteRegister("n".repeat(63), 0, "é".repeat(2_048))));
-        for (int i = 1; i < 100; i++) {
+        for (int i = ledger.image().registers().size(); i < 100; i++) {
             assertEquals(new Register("a", 1), ask(new WriteRegister("r" + i, 0, "a")));
         }
         refused(ErrorCode.EXHAUSTED, new WriteRegister("r100", 0, "a"));
-        assertEquals(new Register("b", 2), ask(new WriteRegister("r1", 1, "b")));
+        assertEquals(new Register("b", 2), ask(new WriteRegister("r99", 1, "b")));
     }
 
     @Test
     void theLastPlaceIsGivenOnce() {
-        for (int i = 1; i < 100; i++) {
+        for (int i = ledger.image().registers().size(); i < 99; i++) {
             ask(new WriteRegister("r" + i, 0, "a"));
         }
         var first = leader.role().handle(new WriteRegister("x", 0, "a"));

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
+import io.claudeflow.swarm.mesh.agent.v1.Said;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.Subtask;
@@ -89,7 +90,12 @@ final class GraphChecker {
             return;
         }
         for (var other : needed(task, subtask)) {
-            var given = assign.getEnvironmentMap().get(AgentVariables.result(other.name()));
+            var given = assign.getInputsList()
+                    .stream()
+                    .filter(input -> input.getVariable().equals(AgentVariables.result(other.name())))
+                    .findFirst()
+                    .map(input -> input.getSaidList().stream().map(Said::getText).toList())
+                    .orElse(null);
             for (var step : steps(task, other)) {
                 Violation.unless(given != null && given.contains(step.resultOrEmpty()),
                         "not given the result of " + step.path() + ": " + given, task);

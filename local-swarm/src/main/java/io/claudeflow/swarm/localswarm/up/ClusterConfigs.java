@@ -51,6 +51,7 @@ final class ClusterConfigs {
                             new OpenWork(api).refuse(request.data());
                         }
                         beforePods.accept(api);
+                        ReleaseChange.markClusters(api);
                     }
                     upgrade(access, request);
                 });

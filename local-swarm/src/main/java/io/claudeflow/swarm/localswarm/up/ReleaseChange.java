@@ -1,6 +1,10 @@
 package io.claudeflow.swarm.localswarm.up;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.target.DataDirectory;
+import io.claudeflow.swarm.client.task.Clusters;
+import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import io.claudeflow.swarm.mesh.environment.Labels;
@@ -27,6 +31,20 @@ record ReleaseChange(DataDirectory data, ApiServerKind apiServer) {
             Files.writeString(mark(), Release.VERSION + "\n");
         } catch (IOException e) {
             throw DataFolder.unwritable(data, e);
+        }
+    }
+
+    /**
+     * Lets this release's commands use the stored swarms at once. Their pods run this release's programs, although their status names another
+     * release until the operator has upgraded them, and a swarm that only serves reading commands has no operator.
+     */
+    static void markClusters(KubeApi api) {
+        var patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/metadata/annotations").put(Labels.RELEASE, Release.VERSION);
+        for (var cluster : new OpenWork(api).clusters()) {
+            if (!Clusters.runsThisRelease(cluster)) {
+                var _ = api.patch(TaskPaths.clusters(cluster.namespace()) + "/" + cluster.name(), patch);
+            }
         }
     }
 

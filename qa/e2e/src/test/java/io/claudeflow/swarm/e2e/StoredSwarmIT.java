@@ -189,6 +189,31 @@ class StoredSwarmIT {
         }
     }
 
+    /**
+     * Its process was killed. The snapshot has only the task "early", and the log beyond it has a finished task, a task at work, and a decision
+     * in which one of two agents has voted.
+     */
+    @Test
+    void aKilledSwarmOf418e6f7bContinuesItsTaskAndItsVote(@TempDir Path folder) throws URISyntaxException {
+        try (var swarm = start("swarm-418e6f7b-killed.zip", folder)) {
+            assertEquals("""
+                    early 42
+                    late 43
+                    working attempt 2
+                    many hands
+                    Closed Approved 2/2
+                    """, swarm.bash("""
+                    set -e
+                    kubectl wait --for=jsonpath='{.status.release}' swarmcluster/kept --timeout=100s > /dev/null
+                    kubectl wait --for=condition=Complete swarmtask/working --timeout=100s > /dev/null
+                    kubectl get swarmtasks --no-headers -o custom-columns=:metadata.name,:status.result | tr -s ' '
+                    echo "$(swarm memory get team/motto)"
+                    swarm decision vote "$(swarm decision list | awk 'NR > 1 { print $1 }')" for --agent kept-specialist-1 > /dev/null
+                    swarm decision list | awk 'NR > 1 { print $2, $3, $4 }'
+                    """).ok().out());
+        }
+    }
+
     /** Reads the two tables of 2f9eba43, and repeats the command that has made the first one. */
     private static void assertTablesAreKept(LocalSwarm swarm, Path folder) throws IOException {
         var invoices = Files.createDirectories(folder.resolve("office/invoices"));

@@ -127,7 +127,7 @@ final class TaskEndpoints {
             throw new SwarmException(ErrorCode.INVALID, "The message is empty.");
         }
         var unseen = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        var uploader = new Uploader(new MemoryClient(swarm.client("memory")), named.swarm(),
+        var uploader = new Uploader(new MemoryClient(swarm.client("memory")),
                 new Terminal(unseen, unseen, false, false, 0, 0));
         try {
             return Map.of("name",

@@ -9,16 +9,10 @@ import io.claudeflow.swarm.mesh.hivemind.Subtask;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Results of a task's subtasks, in the form that later steps and the task's own result use. */
 public final class Results {
-    /** Most characters of all results together when they are passed on in variables; more is cut, evenly. */
-    private static final int ROOM = 256 * 1024;
-    /** The same for a wide task, whose thousands of steps each get them. */
-    private static final int WIDE_ROOM = 16 * 1024;
     /** Fewest characters to which one result in a wide task's list is cut. */
     private static final int MIN_SHOWN_CHARS = 64;
     private static final String CUT = " [...]";
@@ -53,18 +47,6 @@ public final class Results {
         return end.kind() == Step.End.Kind.COMPLETED
                 ? new Step.End(Step.End.Kind.FAILED, null, true, full)
                 : new Step.End(end.kind(), null, true, end.message() + "; " + full);
-    }
-
-    /** The results that a step receives, by subtask: the text, or a JSON array of texts if the subtask has items. */
-    public static Map<String, String> inputs(Task task, String path) {
-        var graph = new SubtaskGraph(task);
-        var inputs = new TreeMap<String, String>();
-        var subtasks = graph.inputs(path);
-        int room = TaskLimits.wide(task.spec()) ? WIDE_ROOM : ROOM;
-        for (var subtask : subtasks) {
-            inputs.put(subtask.name(), of(task, subtask, room / subtasks.size()));
-        }
-        return inputs;
     }
 
     /** The result of a task without a script of its own: that of its last subtask, or a JSON object if several subtasks are last. */

@@ -14,7 +14,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
-import io.claudeflow.swarm.hivemind.ledger.task.Results;
+import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,10 +121,10 @@ class WorkflowTest {
         assertEquals("[:BLOCKED, a:COMPLETED, b:WAITING, c:WAITING, d:BLOCKED]", phases());
         done("sub/c", "three");
         done("sub/b", "two");
-        assertEquals(Map.of("b", "two", "c", "three"), Results.inputs(ledger.task("t"), "sub/d"));
+        assertEquals(Map.of("b", List.of("two"), "c", List.of("three")), inputs( "sub/d"));
         done("sub/d", "four");
         assertEquals(StepPhase.WAITING, step("").phase());
-        assertEquals(4, Results.inputs(ledger.task("t"), "").size());
+        assertEquals(4, inputs( "").size());
         assertEquals(80, ledger.state("t").progressPercent());
         done("", "all");
         assertEquals("all", Objects.requireNonNull(outcome()).result());
@@ -170,7 +171,7 @@ class WorkflowTest {
         assertEquals("[:BLOCKED, a:DECIDING, b:BLOCKED]", phases());
         ledger.apply(new DecideSubtask("t", "a", DecideSubtask.Decision.SKIP, "it has no items"));
         assertEquals("[:BLOCKED, a:SKIPPED, b:WAITING]", phases());
-        assertEquals(Map.of("a", "[]"), Results.inputs(ledger.task("t"), "sub/b"));
+        assertEquals(Map.of("a", List.of()), inputs( "sub/b"));
         assertEquals(0, ledger.state("t").subtasks().getFirst().of());
         ledger.apply(new LedgerCommand.Cancel("t", "enough"));
 
@@ -311,5 +312,11 @@ class WorkflowTest {
         done("sub/a", "");
         done("sub/b", "");
         assertEquals(TaskPhase.COMPLETED, ledger.task("t").phase());
+    }
+
+    /** The results that a step gets, by subtask. */
+    private Map<String, List<String>> inputs(String path) {
+        var graph = new SubtaskGraph(ledger.task("t"));
+        return graph.inputs(path).stream().collect(Collectors.toMap(Subtask::name, graph::said));
     }
 }

@@ -9,7 +9,6 @@ import io.claudeflow.swarm.jobs.extract.items.DocumentItems;
 import io.claudeflow.swarm.jobs.extract.items.ExtractDocuments;
 import io.claudeflow.swarm.jobs.extract.items.RowItems;
 import io.claudeflow.swarm.jobs.extract.items.TableItems;
-import io.claudeflow.swarm.jobs.input.Uploader;
 import io.claudeflow.swarm.jobs.run.JobRunner;
 import io.claudeflow.swarm.jobs.submit.Submission;
 import io.claudeflow.swarm.jobs.submit.TaskRequest;
@@ -115,7 +114,7 @@ record ExtractInput(ExtractRequest request, TableItems items, Submission questio
         }
         var swarm = runner.connect();
         try (var api = swarm.api(); var memory = Services.memory(api, swarm.cluster())) {
-            var space = new Uploader(memory, swarm.cluster(), runner.caller().listener()).space();
+            var space = memory.fileSpace();
             return new TableItems.Limits(request.itemsPerTask(),
                     Math.min(items.maxBytes(), TableItems.partBytes(space)));
         }

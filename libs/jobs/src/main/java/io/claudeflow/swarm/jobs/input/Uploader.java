@@ -5,7 +5,6 @@ import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Progress;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.http.Json;
-import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -24,7 +23,7 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Stores files in the shared memory, unless it has them already. */
-public record Uploader(MemoryClient memory, KubeObject cluster, Listener listener) {
+public record Uploader(MemoryClient memory, Listener listener) {
     private static final int NAMED = 5;
 
     /** Returns the name of the upload. Throws a SwarmException. */
@@ -40,7 +39,7 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Listener listene
             throw new SwarmException(ErrorCode.INVALID, "the inputs have " + Progress.size(bytes)
                     + ", and a task takes at most " + (ZipFiles.MAX_UNPACKED_BYTES >> 30) + " GiB. " + advice(files));
         }
-        var space = space();
+        var space = memory.fileSpace();
         try (var packed = new PackedFiles(space.maxUploadBytes(), new Progress(listener, "packed", bytes)::add)) {
             return send(packed.pack(groups));
         } catch (PackedFiles.TooLargeException e) {
@@ -49,14 +48,6 @@ public record Uploader(MemoryClient memory, KubeObject cluster, Listener listene
             throw new SwarmException(ErrorCode.INVALID, "the files could not be packed in "
                     + System.getProperty("java.io.tmpdir") + " and uploaded: " + e, e);
         }
-    }
-
-    /** The swarm's room for files. Of a swarm of release 0.5.0, only the store and the largest upload are known. */
-    public FileSpace space() throws InterruptedException {
-        boolean s3 = !cluster.text("spec.artifacts.path").isEmpty();
-        return memory.fileSpace()
-                .orElse(new FileSpace(s3 ? FileSpace.S3 : FileSpace.MEMORY, 0, Long.MAX_VALUE, Long.MAX_VALUE,
-                        s3 ? Long.MAX_VALUE : FileSpace.MEMORY_UPLOAD_BYTES));
     }
 
     /** The same for a zip file. */

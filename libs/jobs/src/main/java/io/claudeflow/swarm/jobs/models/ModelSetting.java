@@ -98,12 +98,10 @@ public record ModelSetting(KubeApi api) {
      */
     List<String> connect(KubeObject cluster, List<ObjectNode> models, Mode mode) {
         var names = new ArrayList<String>();
-        var changed = update(cluster, (present, patch) -> {
+        var _ = update(cluster, (present, patch) -> {
             names.clear();
             names.addAll(addTo(patch, present, models, mode));
         });
-        Usage.require(names.stream().allMatch(new ModelList(changed)::isListed),
-                "the swarm's operator is of an earlier release, and knows only one model; upgrade it, or restart a local swarm with: swarm down");
         return List.copyOf(names);
     }
 
@@ -280,5 +278,4 @@ public record ModelSetting(KubeApi api) {
                 .filter(cluster -> cluster.map("metadata.annotations").containsKey(CHOSEN)
                         && cluster.json().at(LLM).isObject());
     }
-
 }

@@ -38,7 +38,6 @@ public record InputRequest(List<Path> paths, @Nullable Boolean borrow, List<Path
     /** The limit of {@code spec.inputs}. */
     private static final int MAX_INPUTS = 16;
 
-
     public InputRequest {
         paths = List.copyOf(paths);
         borrowPaths = List.copyOf(borrowPaths);
@@ -95,7 +94,7 @@ public record InputRequest(List<Path> paths, @Nullable Boolean borrow, List<Path
         // Each of many items would pay for joining the uploads.
         var groups = UploadGroups.of(inputs.archive(), hasItems(spec) ? 1 : MAX_INPUTS - spec.path("inputs").size());
         try (var memory = Services.memory(api, cluster)) {
-            for (var name : new Uploader(memory, cluster, listener).upload(groups)) {
+            for (var name : new Uploader(memory, listener).upload(groups)) {
                 spec.withArrayProperty("inputs").addObject().put("upload", name);
             }
         }

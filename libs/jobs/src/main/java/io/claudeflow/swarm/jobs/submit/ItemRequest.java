@@ -53,7 +53,6 @@ public record ItemRequest(@Nullable String each, @Nullable Boolean isolate, List
         @Nullable Integer sampleOf) {
     private static final int MAX_TABLE_BYTES = 64 << 20;
 
-
     public ItemRequest {
         texts = List.copyOf(texts);
     }
@@ -232,7 +231,7 @@ public record ItemRequest(@Nullable String each, @Nullable Boolean isolate, List
             return null;
         }
         try (var memory = Services.memory(api, swarm)) {
-            return new Uploader(memory, swarm, listener).upload(items.data());
+            return new Uploader(memory, listener).upload(items.data());
         } catch (SwarmException e) {
             if (items.documents() && items.data().size() == 1 && e.code().equals(Usage.UPLOAD_OVER_LIMIT)) {
                 throw new SwarmException(e.code(), "the document " + items.names().getFirst() + " has "

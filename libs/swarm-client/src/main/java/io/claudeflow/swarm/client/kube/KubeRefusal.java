@@ -73,11 +73,6 @@ public record KubeRefusal(int status, String reason, String message, List<FieldC
         return new KubeRefusal(status, json.path("reason").asText(""), message, causes);
     }
 
-    /** Whether the server's schema has no field with that path. */
-    public boolean lacksField(String path) {
-        return causes.contains(new FieldCause(path, FieldCause.UNKNOWN));
-    }
-
     private SwarmException failure() {
         boolean schema = message.contains("field not declared in schema") || message.contains("failed to create typed");
         var code = schema ? ErrorCode.INVALID : switch (status) {

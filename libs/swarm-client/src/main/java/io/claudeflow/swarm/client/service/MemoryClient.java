@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -75,7 +74,7 @@ public final class MemoryClient implements AutoCloseable {
                 .body());
     }
 
-    /** The namespaces that have entries. A swarm of release 0.5.0 answers with NotFound. */
+    /** The namespaces that have entries.  */
     public List<String> namespaces() throws InterruptedException {
         var names = new ArrayList<String>();
         for (int known = -1; names.size() > known;) {
@@ -189,19 +188,12 @@ public final class MemoryClient implements AutoCloseable {
         }
     }
 
-    /** The room for the files of tasks; empty if the swarm is of release 0.5.0, which does not tell. */
-    public Optional<FileSpace> fileSpace() throws InterruptedException {
-        try {
-            var space = service.get(StoredArchive.UPLOADS);
-            return Optional.of(new FileSpace(space.path("store").asText(), space.path("usedBytes").asLong(),
-                    space.path("limitBytes").asLong(), space.path("roomBytes").asLong(),
-                    space.path("maxUploadBytes").asLong()));
-        } catch (SwarmException e) {
-            if (e.code().equals(ErrorCode.NOT_FOUND)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+    /** The room for the files of tasks. */
+    public FileSpace fileSpace() throws InterruptedException {
+        var space = service.get(StoredArchive.UPLOADS);
+        return new FileSpace(space.path("store").asText(), space.path("usedBytes").asLong(),
+                space.path("limitBytes").asLong(), space.path("roomBytes").asLong(),
+                space.path("maxUploadBytes").asLong());
     }
 
     /** Whether the swarm has an upload. It then stays for the task that this process is about to create, as one does that it stores. */

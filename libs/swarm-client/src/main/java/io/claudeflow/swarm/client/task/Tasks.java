@@ -191,11 +191,6 @@ public final class Tasks {
             new TokenSecrets(api, namespace).share(created);
             return created;
         } catch (SwarmException e) {
-            if (KubeRefusal.behind(e).filter(refusal -> refusal.lacksField("spec.consensus.inTurn")).isPresent()) {
-                throw new SwarmException(e.code(),
-                        "this swarm is of an earlier release, whose candidates cannot take turns (spec.consensus.inTurn); upgrade it, or give swarm fix --at-once, and swarm task submit no --in-turn",
-                        e);
-            }
             var name = new KubeObject(task).name();
             throw e.code().equals(KubeRefusal.CONFLICT) && !name.isEmpty()
                     ? new SwarmException(e.code(),
@@ -323,5 +318,4 @@ public final class Tasks {
         api.patch(TaskPaths.one(namespace, task.name()), patch);
         return true;
     }
-
 }

@@ -72,7 +72,7 @@ public record UpgradePlan(List<HasMetadata> mesh, List<Pod> trialPods, Optional<
     /** The release of the hive-mind's template, or null if that release wrote no mark. A swarm without a hive-mind gets this release. */
     public static @Nullable String release(ObservedResources observed) {
         var hivemind = observed.hivemind();
-        return hivemind == null
+        return hivemind == null || hivemind.getSpec() == null
                 ? Release.VERSION
                 : hivemind.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.RELEASE);
     }

@@ -47,7 +47,7 @@ public final class TaskContinueCommand implements Callable<Integer> {
             try (var memory = Services.memory(api, task.swarm());
                     var ledger = Services.ledger(api, task)) {
                 return new TaskOutput(api, context.terminal()).submitted(task.swarm(),
-                        new FollowUp(new Uploader(memory, task.swarm(), context.terminal())).submit(tasks, task, ledger,
+                        new FollowUp(new Uploader(memory, context.terminal())).submit(tasks, task, ledger,
                                 text),
                         true, wait, null);
             } catch (IOException e) {
