@@ -5,6 +5,7 @@ import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.jobs.models.UsageReport;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -47,7 +48,7 @@ public final class UsageCommand implements Callable<Integer> {
                 if (output == Format.json) {
                     context.terminal().line(report.toPrettyString());
                 } else {
-                    UsageReport.print(report, context.terminal());
+                    UsagePrinter.print(report, context.terminal());
                 }
                 return ExitCode.OK;
             }

@@ -24,12 +24,12 @@ public record EarlierUploads(KubeObject earlier, List<String> names) {
                 .toList());
     }
 
-    /** Keeps them until the new task exists. Throws Invalid if one is gone. */
+    /** Keeps the uploads until a copy exists. Throws Invalid if an upload is gone. */
     public void claimForCopy(MemoryClient memory) throws InterruptedException {
         claim(memory, "copied", "");
     }
 
-    /** The same for a follow-up. */
+    /** Keeps the uploads until a follow-up exists. Throws Invalid if an upload is gone. */
     public void claimForFollowUp(MemoryClient memory) throws InterruptedException {
         claim(memory, "continued",
                 ". To build on its patch, first run: swarm task diff " + earlier.name() + " --apply");

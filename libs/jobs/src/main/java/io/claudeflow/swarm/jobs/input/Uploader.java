@@ -50,14 +50,14 @@ public record Uploader(MemoryClient memory, Listener listener) {
         }
     }
 
-    /** The same for a zip file. */
+    /** Uploads a zip file, and returns the name of the upload. */
     public String upload(byte[] archive) throws IOException, InterruptedException {
         var name = StoredArchive.UPLOAD + Sha256.hex(new ByteArrayInputStream(archive));
         return send(List.of(new PackedFiles.Archive(name, archive.length, new ByteArrayInputStream(archive))))
                 .getFirst();
     }
 
-    /** It asks for all before it sends one, so that none of those that the swarm has gives way to the others. */
+    /** Claims all archives before it sends any, so that the swarm does not delete a stored archive to make room for a new one. */
     private List<String> send(List<PackedFiles.Archive> archives) throws IOException, InterruptedException {
         var missing = new ArrayList<PackedFiles.Archive>();
         for (var archive : archives) {

@@ -39,7 +39,7 @@ public record ModelChoice(@Nullable String endpoint, @Nullable String model, @Nu
     /**
      * Throws Invalid. With an endpoint, the whole name is the model's, so {@code openai/gpt-oss-20b} does not send OpenAI's key there.
      *
-     * @param variables those of the user's shell
+     * @param variables the variables of the user's shell
      */
     public static ModelChoice of(String name, @Nullable String endpoint, @Nullable String keyVariable,
             Map<String, String> variables) {

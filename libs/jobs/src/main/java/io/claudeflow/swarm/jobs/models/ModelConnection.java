@@ -72,7 +72,7 @@ public record ModelConnection(Caller caller, LlmSpec.@Nullable Api dialect, @Nul
 
     /** A copy of the settings with this model and these options. */
     ObjectNode fields(ObjectNode base, ModelChoice choice) {
-        // The context is part of the key of kept answers, so that of a known model changes only if the user says so.
+        // The context is part of the key of kept answers, so the context of a known model changes only if the user says so.
         boolean isNew = !base.path("model").asText().equals(choice.model());
         var llm = base.deepCopy().put("endpoint", choice.endpoint()).put("model", choice.model());
         Optional.ofNullable(dialect == null ? choice.api() : dialect.word()).ifPresent(word -> llm.put("api", word));

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Reads the options {@code --header} of {@code swarm llm use}. */
 final class ModelHeaders {
-    /** It also takes the form of curl, with a colon. */
+    /** A header is NAME=VALUE, or NAME:VALUE as in curl. */
     private static final Pattern HEADER = Pattern.compile("([\\w.-]+) *[=:]([ -~]*)");
     private static final Pattern KEY_HEADER = Pattern.compile("(?i)authorization|(x-(goog-)?)?api-key");
 

@@ -57,14 +57,14 @@ public record ModelList(KubeObject cluster) {
                 : defaults().isEmpty() && listed().stream().limit(1).anyMatch(entry -> name(entry).equals(name));
     }
 
-    /** Those settings as a new entry. It takes no name from these entries or from the default model. */
+    /** Returns the settings as a new entry, whose name differs from the names of these entries and of the default model. */
     ObjectNode newEntry(ObjectNode llm, List<ObjectNode> entries) {
         return entry(llm,
                 Stream.concat(entries.stream(), unlistedDefault().filter(other -> !isSame(other, llm)).stream())
                         .toList());
     }
 
-    /** Those settings as an entry, with a name that none of the others has. */
+    /** Returns the settings as an entry, with a name that no other entry has. */
     private static ObjectNode entry(ObjectNode llm, List<ObjectNode> others) {
         var endpoint = llm.path("endpoint").textValue();
         var plain = ModelChoice.nameOf(endpoint, llm.path("model").textValue());
@@ -109,7 +109,7 @@ public record ModelList(KubeObject cluster) {
         return Stream.concat(byName.stream(), all().stream()).filter(entry -> isSame(entry, llm)).findFirst();
     }
 
-    /** What a new model shares with one that the swarm has at exactly that endpoint. No other endpoint ever gets these fields. */
+    /** Returns the fields that a new model shares with a model of the swarm at exactly that endpoint. No other endpoint ever gets these fields. */
     ObjectNode connectionTo(@Nullable String endpoint) {
         return all().stream()
                 .filter(entry -> endpoint != null && endpoint.equals(entry.path("endpoint").textValue()))

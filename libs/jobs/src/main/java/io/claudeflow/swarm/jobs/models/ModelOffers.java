@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a terminal for a model, and offers the keys and servers that the environment names. It contacts none of them. */
+/** Asks a person for a model, and offers the keys and servers that the environment names. It contacts none of them. */
 public final class ModelOffers {
     /** @param provider the part of PROVIDER/MODEL before the model; empty for a server with an endpoint */
     record Offer(String label, String provider, @Nullable String endpoint, @Nullable String keyVariable) {}

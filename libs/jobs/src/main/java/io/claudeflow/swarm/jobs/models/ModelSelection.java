@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Selects the models of a job, and connects those that the swarm lacks. Of a model that the swarm has, it changes only the context, and only in a local swarm. Blocks.
+ * Selects the models of a job, and connects those that the swarm lacks. It changes no known model, except for the context in a local swarm. Blocks.
  *
  * @param local whether the swarm is the user's own, in which a new key replaces the stored one
  */
@@ -104,7 +104,7 @@ public record ModelSelection(Caller caller, KubeApi api, KubeObject cluster, boo
         return new ModelRollout(api, cluster.namespace(), cluster.name());
     }
 
-    /** @param names those of this job; another command may just have connected the default, which is then no concern of this one */
+    /** @param names the models of this job. Another command may just have connected the default model, and a fault of that model does not stop this job */
     private KubeObject awaitFirstModels(List<String> names) throws InterruptedException {
         var connected = rollout().await(TIMEOUT, caller.listener());
         Usage.require(
@@ -126,7 +126,7 @@ public record ModelSelection(Caller caller, KubeApi api, KubeObject cluster, boo
         return llm;
     }
 
-    /** A key that the user has named is either used or stops the job. One that only happens to be in the environment gives way to that of a team. */
+    /** A key that the user has named is either used or stops the job. A key that only happens to be in the environment gives way to the team's key. */
     private void useKey(WantedModel wanted, JsonNode llm, ProviderKeys keys) {
         var endpoint = llm.path("endpoint").textValue();
         var variable = wanted.isOnlyName()

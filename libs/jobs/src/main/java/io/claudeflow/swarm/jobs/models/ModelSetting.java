@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the language models of a SwarmCluster, and keeps the default from being lost or mixed with that of a manifest. */
+/** Writes the language models of a SwarmCluster, and keeps the default from being lost or mixed with the model of a manifest. */
 public record ModelSetting(KubeApi api) {
     /** The name of the cluster whose place this one has taken, and whose Secrets with keys it goes on using. */
     public static final String CARRIED_FROM = "swarm.claudeflow.io/carried-from";
@@ -82,11 +82,11 @@ public record ModelSetting(KubeApi api) {
 
     /** What {@link #connect} may change. */
     enum Mode {
-        /** It adds the models that the list lacks. They become the default only of a swarm that has no model. */
+        /** Adds the models that the list lacks. They become the default only of a swarm that has no model. */
         ADD,
-        /** It also replaces the settings of those that the list has. */
+        /** Also replaces the settings of the models that the list has. */
         REPLACE,
-        /** It also makes them the default. */
+        /** Also makes the models the default. */
         DEFAULT
     }
 
@@ -167,7 +167,7 @@ public record ModelSetting(KubeApi api) {
         return carried.get();
     }
 
-    /** Whether the cluster of that manifest has a model from {@link #carry}, which gives way to that of a manifest. */
+    /** Whether the cluster of that manifest has a model from {@link #carry}, which gives way to the model of a manifest. */
     public boolean hasCarried(Manifest manifest) {
         return chosen(manifest, api.namespace())
                 .filter(cluster -> CARRIED.equals(cluster.map("metadata.annotations").get(CHOSEN)))

@@ -31,7 +31,7 @@ final class PriceOption {
                         + " has prices without a currency; add this one to them, or give each of them currency: USD");
     }
 
-    /** @param value one that {@link #check} has accepted */
+    /** @param value a price that {@link #check} has accepted */
     static void write(String value, ObjectNode llm) {
         var price = llm.withObjectProperty("prices")
                 .putObject(llm.has("endpoint") ? llm.path("model").asText() : "local");

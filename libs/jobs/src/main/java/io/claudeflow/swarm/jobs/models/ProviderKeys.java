@@ -52,7 +52,7 @@ final class ProviderKeys {
         return secret;
     }
 
-    /** The same for a model that the gateway serves already. */
+    /** Stores a new key for a model that the gateway serves already. */
     void replace(String endpoint, String variable) {
         var _ = store(endpoint, variable);
         replaced = true;
@@ -93,7 +93,7 @@ final class ProviderKeys {
                 && llm.at("/secretRef/key").asText("apiKey").equals("apiKey");
     }
 
-    /** The name of the Secret is part of the key of kept answers, so a cluster keeps that of the one whose place it has taken. */
+    /** The name of the Secret is part of the key of kept answers, so a cluster goes on using the Secret of the cluster whose place it has taken. */
     private String secretFor(String endpoint) {
         var own = LanguageModels.boundSecret(cluster.name(), endpoint);
         return Optional.ofNullable(cluster.map("metadata.annotations").get(ModelSetting.CARRIED_FROM))

@@ -49,7 +49,7 @@ public record WantedModel(String name, @Nullable String endpoint, @Nullable Stri
                         null);
     }
 
-    /** The same as arguments of {@code swarm llm use}. */
+    /** Returns this model as arguments of {@code swarm llm use}. */
     String arguments() {
         return Phrases.quoted(name) + (endpoint == null ? "" : " --endpoint " + Phrases.quoted(endpoint))
                 + (keyVariable == null ? "" : " --key-env " + keyVariable)

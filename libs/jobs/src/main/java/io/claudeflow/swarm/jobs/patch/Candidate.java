@@ -131,7 +131,7 @@ public record Candidate(String name, String agent, String phase, String check, S
         return text.replaceAll("[\\s\\p{Cc}\\p{Cf}]+", " ").strip();
     }
 
-    /** The phase alone cannot tell, because it becomes that of the check. */
+    /** The phase alone cannot tell whether the model still works, because a candidate takes on the phase of its check. */
     private boolean isAtWork() {
         return check.isEmpty() && !ENDED.contains(phase) && turn.answer().isEmpty();
     }

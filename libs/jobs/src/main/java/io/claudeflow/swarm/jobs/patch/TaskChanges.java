@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads what a task has changed. The content is in a temporary folder until this is closed. */
 public final class TaskChanges implements Closeable {
     private static final String PREFIX = "swarm-changes-";
-    /** A command may wait this long for the answer to its question. An older folder is that of a command that was killed. */
+    /** A command may wait this long for the answer to its question. An older folder was left by a command that was killed. */
     private static final Duration MAX_AGE = Duration.ofDays(7);
 
     private final MemoryClient memory;
@@ -58,7 +58,7 @@ public final class TaskChanges implements Closeable {
     /**
      * The changes of its completed steps. Throws Invalid if they contradict each other.
      *
-     * @param step only those of this subtask, item or candidate; null: all
+     * @param step only the changes of this subtask, item or candidate; null: all
      */
     public Changes read(NamedTask task, @Nullable String step) throws IOException, InterruptedException {
         var all = step != null && step.startsWith(StepKey.CANDIDATE)
@@ -87,7 +87,7 @@ public final class TaskChanges implements Closeable {
         return changes;
     }
 
-    /** The same for a step that may have changed nothing. */
+    /** Reads the changes of a step that may have changed nothing. */
     public Changes readIfAny(NamedTask task, String step) throws IOException, InterruptedException {
         return step.startsWith(StepKey.CANDIDATE)
                 || memory.archives(task.uid(), true, false).stream().anyMatch(archive -> name(archive).equals(step))

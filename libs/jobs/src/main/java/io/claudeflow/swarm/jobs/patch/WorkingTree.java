@@ -144,7 +144,7 @@ public final class WorkingTree {
         Files.setPosixFilePermissions(next, PosixFilePermissions.fromString(permissions));
     }
 
-    /** It takes the place of a folder only if that has no files. */
+    /** Moves a file. The file takes the place of a folder only if the folder contains no files. */
     private static Move move(Path from, Path to) throws IOException {
         if (Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {
             try (var inside = Files.walk(to)) {

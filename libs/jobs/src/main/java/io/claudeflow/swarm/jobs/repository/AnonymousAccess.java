@@ -10,7 +10,7 @@ import java.util.stream.Gatherers;
 /**
  * Asks git whether repositories can be read without a token. Blocks.
  *
- * @param variables those of the user, of which git gets only the PATH, the proxies and the CAs, so that it finds no credentials
+ * @param variables the variables of the user, of which git gets only the PATH, the proxies and the CAs, so that it finds no credentials
  */
 public record AnonymousAccess(Map<String, String> variables) {
     private static final Pattern INHERITED = Pattern

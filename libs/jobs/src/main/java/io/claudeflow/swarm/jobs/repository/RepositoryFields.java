@@ -54,7 +54,7 @@ public record RepositoryFields(List<String> urls, boolean template, @Nullable St
                 .map(input -> (ObjectNode) input.path("git"));
     }
 
-    /** Writes them into a spec, which is empty or that of an original. */
+    /** Writes these fields into an empty spec, or into the spec of the task that is copied. */
     public void writeTo(ObjectNode spec) {
         if (!urls.isEmpty()) {
             replaceRepositories(spec);

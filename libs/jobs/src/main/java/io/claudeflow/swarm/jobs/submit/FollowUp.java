@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Creates a task that continues the conversation and the changes of a completed one. It does not need the earlier task later. */
+/** Creates a task that continues the conversation and the changes of a completed task. The new task does not depend on the earlier task. */
 public record FollowUp(Uploader uploader) {
 
     /** Creates the task TASK-2, the one after that TASK-3, and so on. Throws Invalid if the task cannot be continued. */
@@ -92,7 +92,7 @@ public record FollowUp(Uploader uploader) {
         }
         EarlierUploads.of(resource, spec.deepCopy().without("continues")).claimForFollowUp(uploader.memory());
         try (var changes = new TaskChanges(uploader.memory())) {
-            // The branch of a pull request has the task's changes already, and perhaps those of people after them.
+            // The branch of a pull request has the task's changes already, and perhaps later commits of people.
             var files = (onBranch ? changes.readArtifacts(task) : changes.readWithArtifacts(task)).archive();
             var conversation = new ConversationPart(ConversationPart.FORMAT, null,
                     entries(task, resource, ledger, changes.winner(task)),
@@ -111,7 +111,7 @@ public record FollowUp(Uploader uploader) {
         }
     }
 
-    /** Of several candidates, that which was chosen, or which gave the result. */
+    /** Returns the conversation of the winning candidate, or else the conversation that gave the result. */
     private static List<Entry> entries(NamedTask task, KubeObject resource, LedgerTask ledger, String winner)
             throws InterruptedException {
 

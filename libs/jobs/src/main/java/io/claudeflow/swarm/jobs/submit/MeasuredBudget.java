@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the {@link DefaultBudget} from the lengths of a task's items, which the hive-mind does not know. It reads the items, and blocks. */
 final class MeasuredBudget {
-    /** It has the tokens of such a budget, so that a copy of the task with other items can tell them from a limit that a person has set. */
+    /** This annotation holds a measured budget, so that a copy of the task with other items can tell that budget from a limit that a person has set. */
     static final String ANNOTATION = "swarm.claudeflow.io/default-budget";
 
     private MeasuredBudget() {}
 
     /**
      * @param items the content of each item
-     * @param schema that of an item's answer; null: any text
+     * @param schema the schema of an item's answer; null: any text
      */
     static long of(int candidates, Stream<FileVersion> items, DefaultBudget.Item kind, String prompt,
             @Nullable JsonNode schema) {

@@ -208,7 +208,7 @@ public record TaskRequest(@Nullable String script, @Nullable String from, @Nulla
             fields.put("ttlSecondsAfterFinished", JobLabel.LIFETIME.toSeconds());
         }
         if (alwaysBudgeted) {
-            // It comes last, because a running task is recognised by a hash of its spec's text.
+            // The budget comes last, because a running task is recognised by a hash of its spec's text.
             fields.withObjectProperty("budget").put("tokens", budget.tokens()).put("cost", budget.cost()).removeNulls();
         }
         return fields;
