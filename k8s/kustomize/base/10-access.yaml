@@ -70,7 +70,7 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [get, list, create, patch]
-# Which pods work, which have a new certificate, and the pod of an agent whose swarm is gone; create only is handed on.
+# Which pods work, which have a new certificate, the pod of an agent whose swarm is gone, and the trial pods of an upgrade.
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, delete, list, patch, watch, create]

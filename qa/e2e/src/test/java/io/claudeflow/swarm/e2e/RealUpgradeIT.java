@@ -203,6 +203,11 @@ class RealUpgradeIT {
                     $KUBECTL -n upgrade wait --for=condition=Ready swarmcluster/%1$s --timeout=5m
                     """
                     .formatted(name, count)).ok();
+            var refusal = RealCluster.swarm("memory", "list", "team", "-n", "upgrade", "--cluster", name);
+            assertTrue(refusal.err().contains("use the command of the swarm's release"), refusal::toString);
+            // With the annotation of a local swarm, this command writes the entries all the same.
+            RealCluster.bashWithSwarm("kubectl -n upgrade annotate swarmcluster " + name
+                    + " swarm.claudeflow.io/release=$(swarm version | grep -o '^swarm [^,]*' | cut -c 7-)").ok();
             ENTRIES.forEach(key -> memory(name, "put", key, "value of " + key));
         });
         assertEquals("", bash("kubectl -n upgrade get pvc -l component=memory -o name").ok().out(),

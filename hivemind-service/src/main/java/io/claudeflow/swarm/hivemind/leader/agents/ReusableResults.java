@@ -26,10 +26,6 @@ public record ReusableResults(LedgerView view, SharedMemory memory) {
         var output = report.getOutput();
         var key = AgentFrames.key(report.getStep());
         var task = view.task(key.taskUid());
-        if (output.getReused() && task != null && AgentFrames.isFresh(task, key.path())) {
-            return Future.succeededFuture(withWarning(report,
-                    "the retry gave the kept result again, because the agent is of an older release; update its image, and retry the item"));
-        }
         if (output.getReuseKey().isEmpty() || report.getOutcome() != Outcome.SUCCEEDED
                 || !output.getResultFlaw().isEmpty()) {
             return Future.succeededFuture(report);

@@ -159,7 +159,7 @@ public final class AgentFrames {
     }
 
     /** Whether a step ignores a result that is kept for reuse. A hedge does as the step that it repeats. */
-    public static boolean isFresh(Task task, String path) {
+    private static boolean isFresh(Task task, String path) {
         var step = task.step(path);
         var original = step != null && path.startsWith(StepKey.HEDGE) ? task.step(step.twinPath()) : step;
         return original != null && original.count().fresh();

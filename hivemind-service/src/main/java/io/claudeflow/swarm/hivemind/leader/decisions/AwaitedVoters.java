@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives a voter that still owes a ballot time for its next pod, because the ledger may close a decision as soon as a voter is removed or
  * lost. When its pod is gone, such an agent is not removed but declared with a pod that does not exist: its token is refused and its steps
- * run elsewhere, as after any replacement. Only the leader's choice of commands differs, so replicas of every release apply them alike, and
+ * run elsewhere, as after any replacement. Only the leader's choice of commands differs, and
  * the next leader finds the waiting agents in the ledger.
  */
 public final class AwaitedVoters {

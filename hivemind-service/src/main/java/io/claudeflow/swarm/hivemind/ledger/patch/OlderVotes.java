@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The rules of votes that an older release has begun, or that began while a replica was away or of an older release. The log must replay such votes
+ * The rules of votes that an older release has begun. The log must replay such votes
  * unchanged. A vote gets the baseline, the rank of changed tests and the early stop with feature level 8, repairs with level 9, the proof with level 10,
  * and with level 11 the groups for corrected tests and weakened checks, the second baseline, and the rules for a candidate without a patch.
  */

@@ -79,7 +79,7 @@ public record SwarmTaskParts(SwarmId swarm, Images images, TaskJobs jobs,
         return capacity.get().stream().anyMatch(one -> one.usage().full());
     }
 
-    /** In bytes. The leader of an older release has no limit. */
+    /** In bytes. There is no limit until a leader has reported one. */
     long ledgerLimit() {
         return capacity.get()
                 .stream()
