@@ -83,7 +83,7 @@ final class UpgradeLoad implements AutoCloseable {
     }
 
     private void submitVote(String name, String work) {
-        submit(name, "strategy: consensus\n  consensus: {quorum: 1}", work);
+        submit(name, "strategy: consensus\n  consensus: {quorum: 1, deadline: 30m}", work);
     }
 
     private void submit(String name, String fields, String work) {
