@@ -6,12 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.claudeflow.swarm.hivemind.leader.term.LeaderConfig;
+import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
+import io.claudeflow.swarm.mesh.agent.v1.Register;
+import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.StepPlace;
+import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +56,21 @@ class UpgradeTest extends TestLeader {
         assertNotNull(step("t").holder());
 
         pass(Duration.ofSeconds(6));
+        assertNull(step("t").holder());
+    }
+
+    @Test
+    void aJobWithAnAgentOfAnotherReleaseIsRefused() {
+        var spec = Samples.SPEC.toBuilder().place(StepPlace.JOB).build();
+        leader.applied(apply(Samples.submit("t", TaskOrigin.KUBERNETES, spec)));
+        leader.applied(apply(new LedgerCommand.DeclareAgents(List.of(new AgentDeclaration("job", "job", "pod-job",
+                "coder", 50, List.of(), List.of(), Map.of(), 1, false, 1, new StepKey("t", "", 1))), null)));
+        release = "development";
+
+        register("job", Register.newBuilder().setSession("job"));
+        commit();
+
+        assertEquals("OtherRelease", sent.getLast().getRefused().getCode());
         assertNull(step("t").holder());
     }
 
