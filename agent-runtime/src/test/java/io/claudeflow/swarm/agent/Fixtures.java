@@ -21,17 +21,23 @@ public final class Fixtures {
     private Fixtures() {}
 
     /** For a script. */
-    public static StepRequest stepRequest(String task, String namespace, String taskUid, int attempt, String agent, String script, Map<String, String> parameters, Map<String, String> environment, Limits limits, int lastPercent, String traceparent, ScriptApiAccess scriptApi, StepInputs inputs) {
-        return new StepRequest(task, namespace, taskUid, attempt, agent, script, parameters, environment, limits, lastPercent, traceparent, scriptApi, inputs, null, () -> SecretMask.NONE, AgentFields.NONE);
+    public static StepRequest stepRequest(String task, String namespace, String taskUid, int attempt, String agent,
+            String script, Map<String, String> parameters, Map<String, String> environment, Limits limits,
+            int lastPercent, String traceparent, ScriptApiAccess scriptApi, StepInputs inputs) {
+        return new StepRequest(task, namespace, taskUid, attempt, agent, script, parameters, environment, limits,
+                lastPercent, traceparent, scriptApi, inputs, null, () -> SecretMask.NONE, AgentFields.NONE);
     }
 
     /** For a swarm without a language model. */
-    public static ShellConfig shellConfig(Path workspace, String path, String language, String agentType, Optional<Path> sharedWorkspace, Map<String, String> passedOn, Volumes volumes) {
-        return new ShellConfig(workspace, path, language, agentType, sharedWorkspace, passedOn, volumes, false, List.of(), Map.of(), null, false);
+    public static ShellConfig shellConfig(Path workspace, String path, String language, String agentType,
+            Optional<Path> sharedWorkspace, Map<String, String> passedOn, Volumes volumes) {
+        return new ShellConfig(workspace, path, language, agentType, sharedWorkspace, passedOn, volumes, false,
+                List.of(), Map.of(), null, false);
     }
 
     /** For a model that takes no PDFs. */
-    public static AgentModel agentModel(Choice choice, @Nullable Integer context, @Nullable String instructions, List<String> specialization, @Nullable String cognitivePattern) {
+    public static AgentModel agentModel(Choice choice, @Nullable Integer context, @Nullable String instructions,
+            List<String> specialization, @Nullable String cognitivePattern) {
         return new AgentModel(choice, context, instructions, specialization, cognitivePattern, null);
     }
 }

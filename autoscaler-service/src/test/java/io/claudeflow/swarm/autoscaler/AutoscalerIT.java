@@ -76,7 +76,8 @@ class AutoscalerIT {
         assertThrows(SwarmException.class, this::decide, "no load has been heard yet");
 
         bus.publish(AutoscalerChannels.LOAD, new AutoscalerChannels.Load(UID,
-                Fixtures.loadSample(1, 1, 0, 0, 0, 1, 0, List.of(), List.of(new LoadSample.Timing(3, 0, 2.5, null)), Map.of())));
+                Fixtures.loadSample(1, 1, 0, 0, 0, 1, 0, List.of(), List.of(new LoadSample.Timing(3, 0, 2.5, null)),
+                        Map.of())));
         Awaitility.await()
                 .ignoreExceptions()
                 .until(() -> Objects.requireNonNull(decide().forecast()).startSeconds() == 42);

@@ -10,7 +10,9 @@ public final class Fixtures {
     private Fixtures() {}
 
     /** A sample in which no step waits for a type. */
-    public static LoadSample loadSample(int arrived, double mean, int queued, int running, int pendingTasks, int ended, int failed, List<Timing> open, List<Timing> ends, Map<String, Integer> agentTypes) {
-        return new LoadSample(arrived, mean, queued, running, pendingTasks, ended, failed, open, ends, agentTypes, Map.of(), false);
+    public static LoadSample loadSample(int arrived, double mean, int queued, int running, int pendingTasks, int ended,
+            int failed, List<Timing> open, List<Timing> ends, Map<String, Integer> agentTypes) {
+        return new LoadSample(arrived, mean, queued, running, pendingTasks, ended, failed, open, ends, agentTypes,
+                Map.of(), false);
     }
 }

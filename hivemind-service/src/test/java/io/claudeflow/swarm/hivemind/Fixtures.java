@@ -25,27 +25,35 @@ public final class Fixtures {
     private Fixtures() {}
 
     /** Without output. */
-    public static StepFinished stepFinished(StepKey step, String agentUid, Ending ending, int exitCode, String value, boolean truncated, long durationMillis, String message, String digest) {
-        return new StepFinished(step, agentUid, ending, exitCode, value, truncated, durationMillis, message, digest, null);
+    public static StepFinished stepFinished(StepKey step, String agentUid, Ending ending, int exitCode, String value,
+            boolean truncated, long durationMillis, String message, String digest) {
+        return new StepFinished(step, agentUid, ending, exitCode, value, truncated, durationMillis, message, digest,
+                null);
     }
 
     /** For a step whose answer is not voted on. */
-    public static StepFinished stepFinished(StepKey step, String agentUid, Ending ending, int exitCode, String value, boolean truncated, long durationMillis, String message) {
+    public static StepFinished stepFinished(StepKey step, String agentUid, Ending ending, int exitCode, String value,
+            boolean truncated, long durationMillis, String message) {
         return new StepFinished(step, agentUid, ending, exitCode, value, truncated, durationMillis, message, "", null);
     }
 
     /** Results that are kept for reuse stay valid. */
-    public static Rerun rerun(String taskUid, long generation, boolean all, Map<String, String> parameters, List<String> again, @Nullable TaskBudget budget, Map<String, String> corrections, boolean reopensVote) {
+    public static Rerun rerun(String taskUid, long generation, boolean all, Map<String, String> parameters,
+            List<String> again, @Nullable TaskBudget budget, Map<String, String> corrections, boolean reopensVote) {
         return new Rerun(taskUid, generation, all, parameters, again, budget, corrections, reopensVote, List.of());
     }
 
     /** Of a step whose values were not looked up. */
-    public static StepOutput stepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw, String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes, String changedTest, boolean reused, Tests tests) {
-        return new StepOutput(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch, patchBytes, changedTest, reused, tests, null, false);
+    public static StepOutput stepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings,
+            String resultFlaw, String logTail, List<Integer> matchedArtifacts, List<String> files, String patch,
+            long patchBytes, String changedTest, boolean reused, Tests tests) {
+        return new StepOutput(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch,
+                patchBytes, changedTest, reused, tests, null, false);
     }
 
     /** Without the name of a person. */
-    public static SubmitTask submitTask(String taskUid, TaskOrigin origin, String namespace, String name, String submitter, long generation, TaskSpec spec, String traceparent) {
+    public static SubmitTask submitTask(String taskUid, TaskOrigin origin, String namespace, String name,
+            String submitter, long generation, TaskSpec spec, String traceparent) {
         return new SubmitTask(taskUid, origin, namespace, name, submitter, generation, spec, traceparent, "");
     }
 
@@ -55,7 +63,9 @@ public final class Fixtures {
     }
 
     /** With the task's executor. */
-    public static Subtask subtask(String name, String script, List<String> dependsOn, @Nullable String agentType, @Nullable String when, List<String> items, int parallelism, boolean optional) {
-        return new Subtask(name, script, dependsOn, agentType, when, items, parallelism, optional, null, null, null, false);
+    public static Subtask subtask(String name, String script, List<String> dependsOn, @Nullable String agentType,
+            @Nullable String when, List<String> items, int parallelism, boolean optional) {
+        return new Subtask(name, script, dependsOn, agentType, when, items, parallelism, optional, null, null, null,
+                false);
     }
 }

@@ -88,7 +88,8 @@ final class ScriptedAgent {
             }).onFailure(_ -> again(call));
             stream = call;
             say(AgentFrame.newBuilder()
-                    .setRegister(Register.newBuilder().setVersion(Release.VERSION)
+                    .setRegister(Register.newBuilder()
+                            .setVersion(Release.VERSION)
                             .setToken(token)
                             .setSession(session)
                             .addAllRunning(running.keySet()))

@@ -14,7 +14,8 @@ public final class Fixtures {
         return new StoreConfig(backend, address, 0, password, deadline, TimeoutScale.UNCHANGED);
     }
 
-    public static StoreConfig storeConfig(MemoryBackend backend, String address, int replicas, String password, Duration deadline) {
+    public static StoreConfig storeConfig(MemoryBackend backend, String address, int replicas, String password,
+            Duration deadline) {
         return new StoreConfig(backend, address, replicas, password, deadline, TimeoutScale.UNCHANGED);
     }
 }

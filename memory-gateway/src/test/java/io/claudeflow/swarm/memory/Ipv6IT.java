@@ -56,7 +56,8 @@ class Ipv6IT {
 
     private static StoreConfig config(MemoryBackend backend, ServerProcess server) {
         int port = Integer.parseInt(server.address().substring(server.address().lastIndexOf(':') + 1));
-        return Fixtures.storeConfig(backend, ServerAddress.at(HOST, port), ServerProcess.PASSWORD, Duration.ofSeconds(5));
+        return Fixtures.storeConfig(backend, ServerAddress.at(HOST, port), ServerProcess.PASSWORD,
+                Duration.ofSeconds(5));
     }
 
     private static void assertKeepsAnEntry(BiFunction<Vertx, Context, EntryStore> open) {

@@ -67,7 +67,8 @@ public final class ModelGatewayVerticle extends ServiceVerticle {
         var clusterUid = settings.text(MeshVariables.CLUSTER_UID);
         var host = settings.text(MeshVariables.POD_IP);
         int monitoringPort = settings.port(MeshVariables.MONITORING_PORT, MeshPorts.MONITORING);
-        var config = settings.required(LlmVariables.GATEWAY, new GatewayConfig(Map.of(), List.of(), SwarmBudget.NONE, Map.of()),
+        var config = settings.required(LlmVariables.GATEWAY,
+                new GatewayConfig(Map.of(), List.of(), SwarmBudget.NONE, Map.of()),
                 json -> Json.read(json, GatewayConfig.class));
         var certificates = Certificates.from(settings, environment);
         var outbound = Outbound.from(settings, environment);

@@ -117,7 +117,9 @@ public final class TestGateway implements AutoCloseable {
                 Map.of("p",
                         new GatewayConfig.Provider(endpoint, key, Map.of(), null, false, Map.of("small", ModelApi.CHAT),
                                 Map.of("small", price), 0),
-                        "second", new GatewayConfig.Provider(endpoint + "/anthropic", key, Map.of(), null, false, Map.of(), Map.of(), 0)),
+                        "second",
+                        new GatewayConfig.Provider(endpoint + "/anthropic", key, Map.of(), null, false, Map.of(),
+                                Map.of(), 0)),
                 List.of(), new SwarmBudget(1_000_000L, null, null), Map.of());
         var all = new HashMap<>(variables);
         all.putAll(Map.of(MeshVariables.CLUSTER, "demo", MeshVariables.CLUSTER_UID, "uid", MeshVariables.POD_IP, host,

@@ -47,7 +47,8 @@ class AnalysisIT {
 
     private static List<float[]> forecast(int length, int horizon, IntToDoubleFunction value) {
         return List.copyOf(((NeuralReply.Quantiles) service
-                .ask(new NeuralCommand.Forecast(null, series(length, value), horizon, new double[]{0.1, 0.5, 0.9}, null)))
+                .ask(new NeuralCommand.Forecast(null, series(length, value), horizon, new double[]{0.1, 0.5, 0.9},
+                        null)))
                 .quantiles()
                 .values());
     }

@@ -42,7 +42,8 @@ class FirstCallTest {
         var work = new Assignment(prompt(world.api, options, schema), List.of(), World.json(schema), 40, null,
                 PauseEnd.getDefaultInstance(), false, null, "", false);
         assertEquals(new ConversationLoop.Answered(ANSWER),
-                new ConversationLoop(new Conversation(world, null), work, world, new JsonSchemas(), CutPolicy.ASK_AGAIN).run(_ -> {}));
+                new ConversationLoop(new Conversation(world, null), work, world, new JsonSchemas(), CutPolicy.ASK_AGAIN)
+                        .run(_ -> {}));
         return world.requests.stream().map(request -> request.has(Dialect.of(world.api).formatField())).toList();
     }
 
@@ -144,7 +145,8 @@ class FirstCallTest {
                 PauseEnd.getDefaultInstance(), false, null, "", false);
         var world = new World(first, second);
         assertEquals(new ConversationLoop.Answered(result),
-                new ConversationLoop(new Conversation(world, null), work, world, new ItemSchemas(new JsonSchemas()), CutPolicy.ASK_AGAIN)
+                new ConversationLoop(new Conversation(world, null), work, world, new ItemSchemas(new JsonSchemas()),
+                        CutPolicy.ASK_AGAIN)
                         .run(_ -> {}));
         assertEquals(2, world.requests.size());
         assertThrows(NoAnswerException.class, () -> run(new World("{\"n\":12}"), null, schema));

@@ -95,7 +95,8 @@ class PartReaderTest implements PartReader.Host {
         return new PartReader(conversation, this, context).run(text, (prompt, _, splits) -> {
             var work = new Assignment(prompt, List.of(), null, 5, context, PauseEnd.getDefaultInstance(), false, null,
                     "", splits);
-            return ((ConversationLoop.Answered) new ConversationLoop(conversation, work, model(null), new JsonSchemas(), CutPolicy.ASK_AGAIN)
+            return ((ConversationLoop.Answered) new ConversationLoop(conversation, work, model(null), new JsonSchemas(),
+                    CutPolicy.ASK_AGAIN)
                     .run(_ -> {})).text();
         });
     }

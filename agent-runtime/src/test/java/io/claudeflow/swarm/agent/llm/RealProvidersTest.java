@@ -118,7 +118,8 @@ class RealProvidersTest {
 
     @Test
     void aPlainQuestionHasNoSystemPrompt() {
-        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null), null, null, List.of(), null);
+        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null), null, null, List.of(),
+                null);
         assertEquals("",
                 Prompts.of(model, "specialist", "What is the capital of France?", Map.of(), null,
                         Prompts.Work.WITHOUT_TOOLS).system());

@@ -92,7 +92,8 @@ final class World implements ConversationStore, Model {
                                 tool("delegate", false)),
                         answer == null ? null : json(answer), turns, context, pauseEnd, retried, attachment,
                         checkReport, false);
-                var loop = new ConversationLoop(new Conversation(this, checkpoint), work, this, new JsonSchemas(), CutPolicy.ASK_AGAIN);
+                var loop = new ConversationLoop(new Conversation(this, checkpoint), work, this, new JsonSchemas(),
+                        CutPolicy.ASK_AGAIN);
                 var end = loop.run(_ -> {});
                 while (expectsPatch && effects.keySet().stream().noneMatch(effect -> effect.startsWith("write"))
                         && loop.remindOfPatch(_ -> {})) {

@@ -71,7 +71,8 @@ class AgentSessionIT {
         gateway = new TestGateway(vertx);
         token = Files.writeString(folder.resolve("token"), "first-token\n");
         var workspace = folder.resolve("steps");
-        var config = Fixtures.shellConfig(workspace, "/usr/local/bin:/usr/bin:/bin", "C.UTF-8", "coder", Optional.empty(),
+        var config = Fixtures.shellConfig(workspace, "/usr/local/bin:/usr/bin:/bin", "C.UTF-8", "coder",
+                Optional.empty(),
                 Map.of(), Volumes.none());
         session = new AgentSession(context, new SessionConfig(token, "test", false, LeaseClock.OWN_PROCESS),
                 own -> new GrpcGateway(own, HostAndPort.create("127.0.0.1", gateway.port()), Certificates.NONE),

@@ -92,7 +92,8 @@ public record Simulation(Trace trace, ScalingPolicy policy, double delay, int sl
                 .map(at -> swarm.waited(at) > ErrorBudget.LATE ? 1 : 0)
                 .average()
                 .orElse(0);
-        return new SimulationResult(name, late, (swarm.paid() - paidBefore) / 3_600, (swarm.standingBy() - standbyBefore) / 3_600,
+        return new SimulationResult(name, late, (swarm.paid() - paidBefore) / 3_600,
+                (swarm.standingBy() - standbyBefore) / 3_600,
                 changes, starts, sizes.build().toArray(),
                 queued.build().toArray());
     }

@@ -43,7 +43,8 @@ class ForecastRegisterTest {
         var forecaster = new Forecaster();
         IntStream.range(0, 90_000)
                 .forEach(now -> forecaster
-                        .observe(Fixtures.loadSample(1, now % 977 / 7.0, 0, 0, 0, 0, 0, List.of(), List.of(), Map.of())));
+                        .observe(Fixtures.loadSample(1, now % 977 / 7.0, 0, 0, 0, 0, 0, List.of(), List.of(),
+                                Map.of())));
         var _ = forecaster.forecast(new ScalingPolicy.Prediction(null, 0, 86_400, 0),
                 new Fleet(3, 3, 0, 1, Map.of(), Map.of(), false, null));
         int length = ForecastRegister.write(new ForecastRegister.Saved(Instant.EPOCH, forecaster.learned(86_400)))

@@ -40,7 +40,8 @@ class EvaluatorTest {
 
     private static ScalingDecision decide(Evaluator by, int now, int queued, ScalingPolicy policy, Fleet fleet) {
         by.observe(now,
-                Fixtures.loadSample(0, queued + 2, queued, 2, queued, 0, 0, List.of(), List.of(), Map.of("analyst", 1)));
+                Fixtures.loadSample(0, queued + 2, queued, 2, queued, 0, 0, List.of(), List.of(),
+                        Map.of("analyst", 1)));
         return by.decide(now, policy, fleet);
     }
 

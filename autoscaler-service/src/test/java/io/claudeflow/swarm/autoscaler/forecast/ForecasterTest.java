@@ -23,7 +23,8 @@ class ForecasterTest {
     }
 
     private static LoadSample load(double steps) {
-        return Fixtures.loadSample(1, steps, 0, (int) steps, 0, 1, 0, List.of(), List.of(new LoadSample.Timing(3, 0, 3, null)),
+        return Fixtures.loadSample(1, steps, 0, (int) steps, 0, 1, 0, List.of(),
+                List.of(new LoadSample.Timing(3, 0, 3, null)),
                 Map.of());
     }
 

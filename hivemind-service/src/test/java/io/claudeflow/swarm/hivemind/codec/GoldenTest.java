@@ -69,7 +69,8 @@ class GoldenTest {
                     .build()),
             Samples.submit("u", TaskOrigin.KUBERNETES, TaskSpec.shell("")
                     .with(new Workflow(
-                            List.of(new Subtask("p", "ask", List.of(), null, null, List.of(), 0, false, "llm", "{}", null, false)),
+                            List.of(new Subtask("p", "ask", List.of(), null, null, List.of(), 0, false, "llm", "{}",
+                                    null, false)),
                             true))),
             new LedgerCommand.Assign(FIRST, Samples.assignment("a")),
             new LedgerCommand.CountUsage(11, "t", new TokenUsage(1, 30, 20, 5), 86_400_000),
@@ -124,7 +125,8 @@ class GoldenTest {
                     .referencedVariables(List.of("TOKEN"))
                     .workflow(new Workflow(
                             List.of(Fixtures.subtask("list", "ls", List.of(), null, null, List.of(), 0, false),
-                                    Fixtures.subtask("each", "wc", List.of(), null, null, List.of(), 0, false).from("list")),
+                                    Fixtures.subtask("each", "wc", List.of(), null, null, List.of(), 0, false)
+                                            .from("list")),
                             true))
                     .build()),
             new LedgerCommand.Assign(new StepKey("t", "sub/list", 1), Samples.assignment("a")),
@@ -342,7 +344,8 @@ class GoldenTest {
     void aChangedBudgetAndTheCostOfAModel() throws IOException {
         var usage = new TokenUsage(1, 30, 20, 5);
         var update = new LedgerCommand.Update("t", 2, false, 50, null, new TaskBudget(9_000L, null, null));
-        var rerun = new LedgerCommand.Rerun("t", 3, false, Map.of(), List.of(), TaskBudget.NONE, Map.of(), false, List.of());
+        var rerun = new LedgerCommand.Rerun("t", 3, false, Map.of(), List.of(), TaskBudget.NONE, Map.of(), false,
+                List.of());
         var entry = new LedgerEntry(7, 1, 1, 1, 1, List.of(update, rerun, new LedgerCommand.CountUsage(1, "t", usage, 0,
                 List.of(new ModelUsage("m", usage, new BigDecimal("0.00012"), CostBasis.NONE)))));
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-7-budgets.bin", EntryCodec.write(entry)))));

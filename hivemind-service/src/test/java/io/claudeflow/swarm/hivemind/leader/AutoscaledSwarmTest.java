@@ -85,7 +85,8 @@ class AutoscaledSwarmTest extends TestLeader {
         join("tester", "tester");
         commit();
         var graph = TaskSpec.shell("true")
-                .with(new Workflow(List.of(Fixtures.subtask("test", "true", List.of(), "tester", null, List.of(), 0, false)),
+                .with(new Workflow(
+                        List.of(Fixtures.subtask("test", "true", List.of(), "tester", null, List.of(), 0, false)),
                         true));
         List.of("a", "b").forEach(uid -> submit(uid, "", graph));
 
@@ -100,7 +101,8 @@ class AutoscaledSwarmTest extends TestLeader {
         commit();
         submit("t", "", TaskSpec.shell("true")
                 .with(new Workflow(List.of(
-                        Fixtures.subtask("each", "true", List.of(), null, null, List.of("1", "2", "3", "4", "5"), 0, false)),
+                        Fixtures.subtask("each", "true", List.of(), null, null, List.of("1", "2", "3", "4", "5"), 0,
+                                false)),
                         true)));
 
         assertEquals(List.of("b1", "b2", "a1", "a2"), holders("t"));

@@ -76,7 +76,8 @@ class StepCostTest {
     }
 
     private static Subtask items(String name, int count, int parallelism, String... dependsOn) {
-        return Fixtures.subtask(name, name, List.of(dependsOn), null, null, Collections.nCopies(count, "i"), parallelism,
+        return Fixtures.subtask(name, name, List.of(dependsOn), null, null, Collections.nCopies(count, "i"),
+                parallelism,
                 false);
     }
 

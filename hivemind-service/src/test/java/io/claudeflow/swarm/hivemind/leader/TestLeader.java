@@ -58,7 +58,8 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
     protected final List<LoadSample> loads = new ArrayList<>();
     protected final TestClientTransport clients = new TestClientTransport();
     public final Coordinator leader = new Coordinator(new LeaderDependencies(
-            new LeaderConfig("uid", "c", 0, new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(1)),
+            new LeaderConfig("uid", "c", 0,
+                    new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(1)),
                     new PodHeap(4L << 30, false),
                     new TemplateCapabilities(Map.of("coder", List.of("git"), "tester", List.of("git", "browser"))),
                     reconnectTime()),
@@ -137,7 +138,8 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
     protected SessionId register(String uid, Register.Builder register) {
         var id = new SessionId(0, ++connections);
         sessions().opened(id);
-        sessions().frames(id, List.of(AgentFrame.newBuilder().setRegister(register.setToken("pod-" + uid).setVersion(release)).build()));
+        sessions().frames(id, List
+                .of(AgentFrame.newBuilder().setRegister(register.setToken("pod-" + uid).setVersion(release)).build()));
         return id;
     }
 

@@ -75,7 +75,8 @@ final class Replica implements RaftNode.Machine {
         var gateway = new Gateway(swarm, this);
         var door = new SimClientTransport();
         var config = new LeaderConfig("uid", Swarm.NAME, ordinal,
-                new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(1)), new PodHeap(1L << 30, false),
+                new AgentLease(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(1)),
+                new PodHeap(1L << 30, false),
                 TemplateCapabilities.NONE, LeaderConfig.RECONNECT_TIME);
         var needs = new LeaderDependencies(config, log, gateway, swarm.watched == null ? door : swarm.watched,
                 new PodTokens(clocks), (when, _, _) -> holds(when), new PlainAnswers(Graphs::digest), new NoMeters(),

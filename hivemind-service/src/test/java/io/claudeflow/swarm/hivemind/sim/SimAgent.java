@@ -243,7 +243,8 @@ final class SimAgent {
             connection.client.onClosed(() -> owner.lost(this));
             connection.client.send(() -> stream = replica.gateway().accept(connection.server, this));
             transmit(AgentFrame.newBuilder()
-                    .setRegister(Register.newBuilder().setVersion(Release.VERSION)
+                    .setRegister(Register.newBuilder()
+                            .setVersion(Release.VERSION)
                             .setToken(owner.token)
                             .setSession(owner.session)
                             .setStream(++owner.streams)

@@ -186,7 +186,8 @@ public final class TaskReader {
         var subtask = new Subtask(json.path("name").asText(), json.path("task").asText(), list(json.path("dependsOn")),
                 json.path("agentType").textValue(), json.path("when").textValue(), List.of(),
                 json.path("parallelism").intValue(),
-                json.path("optional").booleanValue(), json.path("executor").textValue(), schema(json.path("answer")), null, false);
+                json.path("optional").booleanValue(), json.path("executor").textValue(), schema(json.path("answer")),
+                null, false);
         if (json.hasNonNull("itemsFrom")) {
             var source = json.path("itemsFrom").asText();
             // A prompt gets only its own item, unless it also depends on the source. Otherwise each prompt would pay for the tokens of the whole list.

@@ -76,7 +76,8 @@ public final class ImageTable {
                 new Image.Service(AutoscalerVerticle::new, io.claudeflow.swarm.autoscaler.Main.class.getName(),
                         jvm),
                 "claudeflow/swarm-agent",
-                new Image.Service(agent::verticle, io.claudeflow.swarm.localswarm.image.agent.Main.class.getName(), agents)));
+                new Image.Service(agent::verticle, io.claudeflow.swarm.localswarm.image.agent.Main.class.getName(),
+                        agents)));
         images.put(Image.repository(Images.LLAMA_SERVER), new Image.Program(LLAMA_SERVER, () -> programs
                 .find(LLAMA_SERVER)
                 .orElseThrow(() -> new SwarmException(ErrorCode.UNAVAILABLE, "there is no " + LLAMA_SERVER

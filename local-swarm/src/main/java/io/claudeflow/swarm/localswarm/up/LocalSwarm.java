@@ -17,7 +17,9 @@ public record LocalSwarm(Caller caller, UpRequest request, StartupView view) {
         if (request.monitoring()) {
             var _ = LocalPrometheus.program(caller);
         }
-        var manifests = request.files().isEmpty() ? List.<Manifest>of() : new ManifestReader(caller).read(request.files());
+        var manifests = request.files().isEmpty()
+                ? List.<Manifest>of()
+                : new ManifestReader(caller).read(request.files());
         var takenOver = new Takeover(caller, request).run(manifests, detach, view);
         if (takenOver.isPresent()) {
             return takenOver.getAsInt();

@@ -55,7 +55,11 @@ record ReleaseChange(DataDirectory data, ApiServerKind apiServer) {
 
     /** The ReplicaSets and pods are deleted too, because the kubelet would start the pods before the garbage collector removes them. */
     private static void dropDeployments(KubernetesClient client) {
-        client.apps().deployments().inAnyNamespace().withLabel(Labels.MANAGED_BY, Labels.CLUSTER_OPERATOR).list()
+        client.apps()
+                .deployments()
+                .inAnyNamespace()
+                .withLabel(Labels.MANAGED_BY, Labels.CLUSTER_OPERATOR)
+                .list()
                 .getItems()
                 .forEach(deployment -> {
                     var namespace = deployment.getMetadata().getNamespace();

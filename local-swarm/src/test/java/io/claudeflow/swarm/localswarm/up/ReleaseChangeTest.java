@@ -38,7 +38,8 @@ class ReleaseChangeTest {
         var server = ApiServer.start(vertx, ApiServerConfig.local(0, null, Credentials.create(List.of()))).await();
         server.kubeconfig("test").write(data.kubeconfig());
         try (var client = KubernetesClients.with(Config.fromKubeconfig(data.kubeconfig().toFile())).build()) {
-            client.resource("---\n{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: default}}")
+            client.resource(
+                    "---\n{apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: default}}")
                     .create();
             create(client, "gateway", Labels.CLUSTER_OPERATOR, "Deployment", "ReplicaSet");
             create(client, "ledger", Labels.CLUSTER_OPERATOR, "StatefulSet");
@@ -67,8 +68,10 @@ class ReleaseChangeTest {
                 Labels.MANAGED_BY, manager);
         var pod = metadata + ", spec: {containers: [{name: main, image: old}]}";
         for (var kind : kinds) {
-            client.resource("---\n{apiVersion: apps/v1, kind: %s, %s, spec: {selector: {matchLabels: {app: %s}}, template: {%s}}}"
-                    .formatted(kind, metadata, name, pod)).create();
+            client.resource(
+                    "---\n{apiVersion: apps/v1, kind: %s, %s, spec: {selector: {matchLabels: {app: %s}}, template: {%s}}}"
+                            .formatted(kind, metadata, name, pod))
+                    .create();
         }
         client.resource("---\n{apiVersion: v1, kind: Pod, " + pod + "}").create();
     }

@@ -74,7 +74,8 @@ final class ResourceApplier {
             return false;
         }
         return all(Stream.concat(
-                mesh.stream().filter(ResourceApplier::later)
+                mesh.stream()
+                        .filter(ResourceApplier::later)
                         .<Callable<Boolean>>map(object -> () -> one(object)),
                 wantedAgents.stream().<Callable<Boolean>>map(agent -> () -> agent(agent))).toList());
     }

@@ -100,7 +100,8 @@ class RealUpgradeIT {
 
     /** The name, the phase and one more column of each task. */
     private static Stream<String> tasks(String column) {
-        return inNamespace("kubectl get swarmtasks --no-headers -o custom-columns=:metadata.name,:status.phase," + column)
+        return inNamespace(
+                "kubectl get swarmtasks --no-headers -o custom-columns=:metadata.name,:status.phase," + column)
                 .ok()
                 .out()
                 .lines()

@@ -202,15 +202,18 @@ class StoredSwarmIT {
                     working attempt 2
                     many hands
                     Closed Approved 2/2
-                    """, swarm.bash("""
-                    set -e
-                    kubectl wait --for=jsonpath='{.status.release}' swarmcluster/kept --timeout=100s > /dev/null
-                    kubectl wait --for=condition=Complete swarmtask/working --timeout=100s > /dev/null
-                    kubectl get swarmtasks --no-headers -o custom-columns=:metadata.name,:status.result | tr -s ' '
-                    echo "$(swarm memory get team/motto)"
-                    swarm decision vote "$(swarm decision list | awk 'NR > 1 { print $1 }')" for --agent kept-specialist-1 > /dev/null
-                    swarm decision list | awk 'NR > 1 { print $2, $3, $4 }'
-                    """).ok().out());
+                    """, swarm
+                    .bash("""
+                            set -e
+                            kubectl wait --for=jsonpath='{.status.release}' swarmcluster/kept --timeout=100s > /dev/null
+                            kubectl wait --for=condition=Complete swarmtask/working --timeout=100s > /dev/null
+                            kubectl get swarmtasks --no-headers -o custom-columns=:metadata.name,:status.result | tr -s ' '
+                            echo "$(swarm memory get team/motto)"
+                            swarm decision vote "$(swarm decision list | awk 'NR > 1 { print $1 }')" for --agent kept-specialist-1 > /dev/null
+                            swarm decision list | awk 'NR > 1 { print $2, $3, $4 }'
+                            """)
+                    .ok()
+                    .out());
         }
     }
 

@@ -96,7 +96,8 @@ final class TableEndpoints {
         var runs = new ArrayList<JsonNode>();
         new HivemindClient(swarm.client("hivemind")).each(task.path() + "/items", Map.of(), "items", runs::add);
         var warnings = new ArrayList<String>();
-        var results = ResultLoader.corrected(task, Duplicates.of(task.resource()).addTo(runs), this::memory, warnings::add);
+        var results = ResultLoader.corrected(task, Duplicates.of(task.resource()).addTo(runs), this::memory,
+                warnings::add);
         return new Loaded(task, version, results, ResultTable.of(results), warnings, refusal(task));
     }
 

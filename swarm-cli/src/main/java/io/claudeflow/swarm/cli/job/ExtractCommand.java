@@ -73,7 +73,8 @@ public final class ExtractCommand implements Callable<Integer> {
                     request.output().equals(TableFile.STANDARD_OUTPUT) ? null : table.output.path());
             runner.jobs().hint(task -> options.waitCommand(task, ending, context));
             return switch (job.run(runner, new AnswerTable(terminal, true), options.waitTimeout.limit)) {
-                case ExtractOutcome.Ended ended -> options.finish(ExtractReport.of(ended, terminal.warnings()), context);
+                case ExtractOutcome.Ended ended ->
+                    options.finish(ExtractReport.of(ended, terminal.warnings()), context);
                 case ExtractOutcome.Declined declined -> declined.exitCode();
             };
         }

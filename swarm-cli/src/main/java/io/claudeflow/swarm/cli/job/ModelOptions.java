@@ -39,7 +39,7 @@ public final class ModelOptions {
     }
 
     /** @param selected names of the swarm's models that replace the options for one job, and connect nothing; empty: none */
-    public SwarmSource source( SwarmSelection where, List<String> selected) {
+    public SwarmSource source(SwarmSelection where, List<String> selected) {
         return caller -> {
             // Overlapping calls of the MCP server take turns here.
             synchronized (this) {

@@ -92,7 +92,9 @@ public final class TaskRetryCommand implements Callable<Integer> {
         var request = new RetryRequest(all, items, parameters, budget.tokens, budget.maxCost, turns, file, check,
                 repairs, setup, yes);
         var path = table.path();
-        var output = path == null ? null : new TableFile(context.resolve(path), true, item -> all || items.contains(item));
+        var output = path == null
+                ? null
+                : new TableFile(context.resolve(path), true, item -> all || items.contains(item));
         try (var api = where.api(context)) {
             var task = where.named(api, name);
             var resource = task.resource();

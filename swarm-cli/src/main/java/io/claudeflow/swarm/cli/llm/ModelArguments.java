@@ -49,7 +49,8 @@ public final class ModelArguments {
     }
 
     private static @Nullable Integer tokens(@Nullable String context) {
-        Usage.require(context == null || context.matches("[0-9]{1,8}") && WantedModel.isContext(Integer.parseInt(context)),
+        Usage.require(
+                context == null || context.matches("[0-9]{1,8}") && WantedModel.isContext(Integer.parseInt(context)),
                 "--context is " + context + ", but has to be a number of tokens from 1024 to 10000000, such as 32768");
         return context == null ? null : Integer.valueOf(context);
     }

@@ -139,7 +139,8 @@ record SwarmTools(ToolCall.Runner calls, ServiceOptions where, AssistantLimits l
     private Result logs(String task, Arguments arguments) {
         return Result.of(read("task logs", arguments.offset(), (call, api) -> {
             try (var stored = new StoredLogs(api, () -> where.named(api, task))) {
-                TaskLog.of(api, where.namespace(api), call.layout(), task, stored, arguments.text("item"), false).print();
+                TaskLog.of(api, where.namespace(api), call.layout(), task, stored, arguments.text("item"), false)
+                        .print();
                 return true;
             }
         }));
@@ -233,7 +234,8 @@ record SwarmTools(ToolCall.Runner calls, ServiceOptions where, AssistantLimits l
 
     private Result await(String task, Arguments arguments, String note) {
         var output = use("task wait", arguments.offset(),
-                (call, api) -> new TaskOutput(api, call.layout()).await(where, task, arguments.timeLeft()) == ExitCode.OK);
+                (call, api) -> new TaskOutput(api, call.layout()).await(where, task,
+                        arguments.timeLeft()) == ExitCode.OK);
         return Result.of(output.failed(),
                 output.goesOn() ? "The task goes on. Call result with the task " + task + "." : output.text(), note,
                 output.messages());

@@ -45,7 +45,8 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
 
     /** Reads the data; {@code namespace} null: all namespaces. */
     public static Overview read(KubeApi api, @Nullable String namespace, Clock clock) {
-        return new Overview(SwarmObjects.list(api, namespace, "swarmclusters"), SwarmObjects.list(api, namespace, "swarmagents"),
+        return new Overview(SwarmObjects.list(api, namespace, "swarmclusters"),
+                SwarmObjects.list(api, namespace, "swarmagents"),
                 SwarmObjects.list(api, namespace, "swarmtasks"), memories(api, namespace), clock);
     }
 

@@ -73,7 +73,8 @@ public final class TaskListCommand implements Callable<Integer> {
                     && (person == null || person.equals(task.submittedBy()));
             var namespace = allNamespaces ? null : where.of(api);
             if (!watch && (output == Output.TABLE || output == Output.WIDE)) {
-                new TaskListPrinter(context.terminal(), namespace, selector, since, output == Output.WIDE).print(api, wanted);
+                new TaskListPrinter(context.terminal(), namespace, selector, since, output == Output.WIDE).print(api,
+                        wanted);
                 return ExitCode.OK;
             }
             var selection = Selection.of(api, List.of("swarmtasks.swarm.claudeflow.io"), namespace, selector);

@@ -114,7 +114,8 @@ class IsolationIT {
 
     @Test
     void withoutAnyMeansScriptsRunAndTheirLogSaysWhatToInstall() throws Exception {
-        var bare = Fixtures.shellConfig(config.workspace(), root.toString(), "C.UTF-8", "coder", Optional.empty(), Map.of(),
+        var bare = Fixtures.shellConfig(config.workspace(), root.toString(), "C.UTF-8", "coder", Optional.empty(),
+                Map.of(),
                 new Volumes(root, List.of(Path.of("/not-there"))));
         var found = new IsolationProbe(bare.sandbox(), root.resolve("workspace/.swarm")).find();
 

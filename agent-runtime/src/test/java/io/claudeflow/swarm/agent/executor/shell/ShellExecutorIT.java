@@ -129,7 +129,8 @@ class ShellExecutorIT {
     @Test
     void withoutBashNothingStartsAndTheMessageSaysWhatToInstall() throws Exception {
         var executor = new ShellExecutor(vertx,
-                Fixtures.shellConfig(workspace, workspace.toString(), "C", "", Optional.empty(), Map.of(), Volumes.none()));
+                Fixtures.shellConfig(workspace, workspace.toString(), "C", "", Optional.empty(), Map.of(),
+                        Volumes.none()));
 
         var outcome = outcome(executor.start(request("true", null, Duration.ZERO), new Listener()));
 
@@ -333,7 +334,8 @@ class ShellExecutorIT {
     }
 
     private static StepRequest request(String script, Limits limits, StepInputs inputs) {
-        return Fixtures.stepRequest("count", "default", "uid", 1, "coder-0", script, Map.of(), Map.of(), limits, 0, TRACE,
+        return Fixtures.stepRequest("count", "default", "uid", 1, "coder-0", script, Map.of(), Map.of(), limits, 0,
+                TRACE,
                 DOOR, inputs);
     }
 

@@ -43,7 +43,8 @@ public final class TaskSubmissions {
     private final StoredData storedData;
     private final LeaderMetrics meters;
 
-    public TaskSubmissions(String cluster, LedgerView view, TermProposer log, Dispatcher dispatch, StoredData storedData, LeaderMetrics meters, Admission admission) {
+    public TaskSubmissions(String cluster, LedgerView view, TermProposer log, Dispatcher dispatch,
+            StoredData storedData, LeaderMetrics meters, Admission admission) {
         this.cluster = cluster;
         this.view = view;
         this.admission = admission;

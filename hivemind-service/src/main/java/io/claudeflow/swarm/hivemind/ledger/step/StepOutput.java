@@ -84,7 +84,8 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
     public StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
             String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
             String changedTest, boolean reused) {
-        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch, patchBytes, changedTest, reused, Tests.UNKNOWN, null, false);
+        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch, patchBytes,
+                changedTest, reused, Tests.UNKNOWN, null, false);
     }
 
     /** Of a step that is no candidate with a patch. */

@@ -46,7 +46,8 @@ final class TestAgent {
                     agent.request = call;
                     call.response().onSuccess(agent::listen).onFailure(_ -> agent.ended = true);
                     call.write(AgentFrames.newBuilder()
-                            .addFrames(AgentFrame.newBuilder().setRegister(Register.newBuilder().setVersion(Release.VERSION).setToken(token)))
+                            .addFrames(AgentFrame.newBuilder()
+                                    .setRegister(Register.newBuilder().setVersion(Release.VERSION).setToken(token)))
                             .build()).onFailure(_ -> agent.ended = true);
                 }).onFailure(_ -> agent.ended = true));
         return agent;

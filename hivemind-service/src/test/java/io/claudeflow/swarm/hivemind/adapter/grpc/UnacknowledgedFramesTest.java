@@ -61,7 +61,8 @@ class UnacknowledgedFramesTest {
 
     private static AgentFrames register(String token) {
         return AgentFrames.newBuilder()
-                .addFrames(AgentFrame.newBuilder().setRegister(Register.newBuilder().setVersion(Release.VERSION).setToken(token)))
+                .addFrames(AgentFrame.newBuilder()
+                        .setRegister(Register.newBuilder().setVersion(Release.VERSION).setToken(token)))
                 .build();
     }
 

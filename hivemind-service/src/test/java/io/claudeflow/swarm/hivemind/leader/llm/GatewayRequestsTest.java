@@ -52,15 +52,18 @@ class GatewayRequestsTest extends TestLeader {
     }
 
     private Future<HivemindReply> model(StepKey step, String agent, SwarmBudget budget) {
-        return ask(new HivemindCommand.AdmitModelCall(++ids, step, agent, "p", budget, Instant.EPOCH, Duration.ZERO, 0, 0, null));
+        return ask(new HivemindCommand.AdmitModelCall(++ids, step, agent, "p", budget, Instant.EPOCH, Duration.ZERO, 0,
+                0, null));
     }
 
     private Future<HivemindReply> tool(String server, String tool, boolean approve) {
-        return ask(new HivemindCommand.AdmitToolCall(++ids, STEP, "c-coder-a", server, tool, "{}", false, approve, null));
+        return ask(
+                new HivemindCommand.AdmitToolCall(++ids, STEP, "c-coder-a", server, tool, "{}", false, approve, null));
     }
 
     private void spend(long id, long tokens) {
-        ask(new HivemindCommand.RecordUsage(id, "t", new TokenUsage(1, tokens, 0, 0), 0, null, null, false, null)).await();
+        ask(new HivemindCommand.RecordUsage(id, "t", new TokenUsage(1, tokens, 0, 0), 0, null, null, false, null))
+                .await();
     }
 
     private static void assertRefused(ErrorCode code, String words, Future<HivemindReply> reply) {

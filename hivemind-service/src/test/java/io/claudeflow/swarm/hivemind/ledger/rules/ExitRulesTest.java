@@ -64,7 +64,8 @@ class ExitRulesTest {
             assertEquals(Arrays.asList(phase, reason, "of ", round), Arrays.asList(outcome().phase(),
                     outcome().reason(), outcome().result(), ledger.state("t").attempts()));
             assertEquals(exit == Ending.FAILED, String.valueOf(outcome().message()).contains("onExit failed"));
-            ledger.apply(new LedgerCommand.Rerun("t", round + 1L, true, Map.of(), List.of(), null, Map.of(), false, List.of()));
+            ledger.apply(new LedgerCommand.Rerun("t", round + 1L, true, Map.of(), List.of(), null, Map.of(), false,
+                    List.of()));
         }
     }
 
@@ -88,7 +89,8 @@ class ExitRulesTest {
     void aRetryDoesNotRepeatWorkThatHasCompleted() {
         run("", Ending.SUCCEEDED);
         run(StepKey.EXIT, Ending.FAILED);
-        ledger.apply(new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of(), null, Map.of(), false, List.of()), new LedgerCommand.Update("t", 3, true, 50));
+        ledger.apply(new LedgerCommand.Rerun("t", 2, false, Map.of(), List.of(), null, Map.of(), false, List.of()),
+                new LedgerCommand.Update("t", 3, true, 50));
         run(StepKey.EXIT, Ending.SUCCEEDED);
         assertEquals(Arrays.asList(TaskPhase.COMPLETED, "completed", "of "),
                 Arrays.asList(outcome().phase(), outcome().message(), outcome().result()));

@@ -102,7 +102,9 @@ class LlmRulesTest {
     void anApprovalHoldsForOneCallWithTheSameArguments() {
         pause("t", DELETE);
         var waiting = view().state(ledger.task("t"));
-        assertEquals(List.of(TaskPhase.SUSPENDED, List.of(), new LlmState(TokenUsage.NONE, List.of(DELETE), List.of(), List.of())),
+        assertEquals(
+                List.of(TaskPhase.SUSPENDED, List.of(),
+                        new LlmState(TokenUsage.NONE, List.of(DELETE), List.of(), List.of())),
                 Arrays.asList(waiting.phase(), ledger.task("t").holders(), waiting.llm()));
         assertFalse(mayCall(1, DELETE.arguments()));
         // Suspending and resuming the task does not end the pause.

@@ -126,7 +126,8 @@ class ReplayTest {
         var subtasks = new ArrayList<Subtask>();
         for (int n = random.nextInt(5); n >= 0; n--) {
             var needed = subtasks.stream().filter(_ -> random.nextBoolean()).map(Subtask::name).toList();
-            var subtask = Fixtures.subtask("s" + n, "x", needed, null, random.nextInt(4) == 0 ? "maybe" : null, List.of(),
+            var subtask = Fixtures.subtask("s" + n, "x", needed, null, random.nextInt(4) == 0 ? "maybe" : null,
+                    List.of(),
                     random.nextInt(4), random.nextInt(3) == 0);
             subtasks.add(random.nextBoolean() ? subtask.each(Collections.nCopies(random.nextInt(12), "i")) : subtask);
         }

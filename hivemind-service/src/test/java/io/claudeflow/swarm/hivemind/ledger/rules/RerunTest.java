@@ -54,7 +54,8 @@ class RerunTest {
     }
 
     private LedgerResult rerun(long generation, boolean all) {
-        return ledger.apply(new LedgerCommand.Rerun("t", generation, all, Map.of("round", String.valueOf(generation)), List.of(), null, Map.of(), false, List.of()));
+        return ledger.apply(new LedgerCommand.Rerun("t", generation, all, Map.of("round", String.valueOf(generation)),
+                List.of(), null, Map.of(), false, List.of()));
     }
 
     private List<String> waiting() {

@@ -121,10 +121,10 @@ class WorkflowTest {
         assertEquals("[:BLOCKED, a:COMPLETED, b:WAITING, c:WAITING, d:BLOCKED]", phases());
         done("sub/c", "three");
         done("sub/b", "two");
-        assertEquals(Map.of("b", List.of("two"), "c", List.of("three")), inputs( "sub/d"));
+        assertEquals(Map.of("b", List.of("two"), "c", List.of("three")), inputs("sub/d"));
         done("sub/d", "four");
         assertEquals(StepPhase.WAITING, step("").phase());
-        assertEquals(4, inputs( "").size());
+        assertEquals(4, inputs("").size());
         assertEquals(80, ledger.state("t").progressPercent());
         done("", "all");
         assertEquals("all", Objects.requireNonNull(outcome()).result());
@@ -154,7 +154,8 @@ class WorkflowTest {
 
     @Test
     void itemsFanOutAsManyAtOnceAsAllowed() {
-        submit("", true, Fixtures.subtask("f", "x", List.of(), null, null, List.of("x", "y\"", "z"), 2, false), sub("g"));
+        submit("", true, Fixtures.subtask("f", "x", List.of(), null, null, List.of("x", "y\"", "z"), 2, false),
+                sub("g"));
         assertEquals("[:BLOCKED, f/0:WAITING, f/1:WAITING, f/2:QUEUED, g:WAITING]", phases());
         done("sub/f/1", "b");
         assertEquals("[:BLOCKED, f/0:WAITING, f/1:COMPLETED, f/2:WAITING, g:WAITING]", phases());
@@ -171,7 +172,7 @@ class WorkflowTest {
         assertEquals("[:BLOCKED, a:DECIDING, b:BLOCKED]", phases());
         ledger.apply(new DecideSubtask("t", "a", DecideSubtask.Decision.SKIP, "it has no items"));
         assertEquals("[:BLOCKED, a:SKIPPED, b:WAITING]", phases());
-        assertEquals(Map.of("a", List.of()), inputs( "sub/b"));
+        assertEquals(Map.of("a", List.of()), inputs("sub/b"));
         assertEquals(0, ledger.state("t").subtasks().getFirst().of());
         ledger.apply(new LedgerCommand.Cancel("t", "enough"));
 

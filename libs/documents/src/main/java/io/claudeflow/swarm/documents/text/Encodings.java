@@ -91,7 +91,10 @@ public final class Encodings {
         var chain = new CompositeEncodingDetector(List.of(new BOMDetector(), new CompositeEncodingDetector(detectors)));
         var detected = detect(chain, saved, declared == null ? declaredInXml(saved) : declared);
         var text = new String(saved, detected);
-        var agreeing = usual.others().stream().filter(one -> text.equals(new String(saved, one.getDecodeAs()))).toList();
+        var agreeing = usual.others()
+                .stream()
+                .filter(one -> text.equals(new String(saved, one.getDecodeAs())))
+                .toList();
         // The examined part of a file may end in the middle of a character.
         boolean intact = text.lastIndexOf('\uFFFD', text.length() - 2) < 0;
         if (intact && (usual.others().isEmpty() || !agreeing.stream().allMatch(Encodings::isGuess))) {

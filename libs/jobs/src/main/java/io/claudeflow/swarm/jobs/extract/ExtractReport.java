@@ -34,7 +34,8 @@ public final class ExtractReport {
                 .filter(table.paths()::containsKey)
                 .forEach(field -> paths.put(field, table.paths().get(field)));
         return report
-                .withRows(() -> IntStream.range(0, table.rows().size()).mapToObj(at -> row(table, at, delivered.runs())));
+                .withRows(
+                        () -> IntStream.range(0, table.rows().size()).mapToObj(at -> row(table, at, delivered.runs())));
     }
 
     private static ObjectNode row(OutputTable table, int at, List<JsonNode> runs) {

@@ -106,12 +106,14 @@ final class TableJob implements Closeable {
     private static String identity(JobSwarm swarm, List<String> named, ExtractInput input, String digest) {
         var request = input.question().request();
         var models = named.isEmpty() ? new ModelList(swarm.cluster()).defaults() : named;
-        return Sha256.hex(Arrays.asList(digest, swarm.cluster().uid(), swarm.api().person(), request.namePrefix(), models,
-                request.items().explode(), request.items().sources()).toString());
+        return Sha256
+                .hex(Arrays.asList(digest, swarm.cluster().uid(), swarm.api().person(), request.namePrefix(), models,
+                        request.items().explode(), request.items().sources()).toString());
     }
 
     /** Takes over the unfinished table of the same command, or else begins a new one. */
-    private static TableJob begin(Caller caller, JobSwarm swarm, List<String> models, ExtractInput input, TableItems.Limits limits)
+    private static TableJob begin(Caller caller, JobSwarm swarm, List<String> models, ExtractInput input,
+            TableItems.Limits limits)
             throws InterruptedException, IOException {
         var question = input.question().with(request -> request.model.names = models);
         var digest = input.digest();
@@ -195,7 +197,9 @@ final class TableJob implements Closeable {
             }
         }
         var table = new TableJob(caller, swarm, place.table(), place.count(), record,
-                input == null || record == null ? null : new PartSource(swarm, input.question(), input.items(), record));
+                input == null || record == null
+                        ? null
+                        : new PartSource(swarm, input.question(), input.items(), record));
         table.ownInput = input;
         try {
             table.loop.open();

@@ -81,7 +81,9 @@ public final class TableRetry {
                                             : String.join(", ", retry.items())
                                                     + ", and for the failed items of the same task")
                             + ". It has " + parts + " parts, so this command waits.");
-            return file == null ? await(caller, swarm, loop, part, chosen) : table.finish(file, recipient, null).exitCode();
+            return file == null
+                    ? await(caller, swarm, loop, part, chosen)
+                    : table.finish(file, recipient, null).exitCode();
         }
     }
 

@@ -58,12 +58,12 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
 
         private String word() {
             return switch (outcome) {
-                case FixOutcome.Patch _, FixOutcome.PullRequest _ -> "Patch";
-                case FixOutcome.DistrustedPatch _, FixOutcome.PullRequestAwaitsConsent _ ->
+                case FixOutcome.Patch _,FixOutcome.PullRequest _ -> "Patch";
+                case FixOutcome.DistrustedPatch _,FixOutcome.PullRequestAwaitsConsent _ ->
                     applied ? "Patch" : "Distrusted";
                 case FixOutcome.NothingToFix _ -> "NothingToFix";
                 case FixOutcome.NoChanges _ -> "NoChanges";
-                case FixOutcome.SomethingMissing _, FixOutcome.Failed _ -> "Failed";
+                case FixOutcome.SomethingMissing _,FixOutcome.Failed _ -> "Failed";
             };
         }
     }

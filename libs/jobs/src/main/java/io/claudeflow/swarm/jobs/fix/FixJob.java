@@ -72,7 +72,8 @@ public record FixJob(Submission submission, @Nullable Path folder) {
     }
 
     private static FixJob of(TaskRequest.Builder task, Caller caller) throws InterruptedException {
-        return new FixJob(new Submission(task.build(), caller), task.inputs.paths.isEmpty() ? null : caller.directory());
+        return new FixJob(new Submission(task.build(), caller),
+                task.inputs.paths.isEmpty() ? null : caller.directory());
     }
 
     /** Creates the task, and returns its name for {@link #follow}. */

@@ -17,7 +17,8 @@ record RequestBudget(TaskRequest request, long defaultTokens) {
     /** The limits while the prices are not known, as in a dry run. */
     TaskBudget withoutPrices() {
         var given = request.model();
-        return new TaskBudget(given.tokens() == null && given.maxCost() == null ? (Long) defaultTokens : given.tokens(), null,
+        return new TaskBudget(given.tokens() == null && given.maxCost() == null ? (Long) defaultTokens : given.tokens(),
+                null,
                 given.maxCost());
     }
 
@@ -35,7 +36,8 @@ record RequestBudget(TaskRequest request, long defaultTokens) {
                 ? request.defaultCost()
                 : given.maxCost();
         return new TaskBudget(
-                given.tokens() == null && (cost == null || !limitsSpending) ? (Long) defaultTokens : given.tokens(), null,
+                given.tokens() == null && (cost == null || !limitsSpending) ? (Long) defaultTokens : given.tokens(),
+                null,
                 cost);
     }
 

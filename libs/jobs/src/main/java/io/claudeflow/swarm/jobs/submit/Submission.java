@@ -232,9 +232,12 @@ public final class Submission {
                     .forEach(name -> fields.withArrayProperty("languageModels").add(name));
         }
         if (request.model().given()) {
-            request.vote().warnOfModelsWithoutTurn(
-                    request.model().names().isEmpty() ? new ModelList(swarm).defaults() : request.model().names(),
-                    request.hasFiles(), listener);
+            request.vote()
+                    .warnOfModelsWithoutTurn(
+                            request.model().names().isEmpty()
+                                    ? new ModelList(swarm).defaults()
+                                    : request.model().names(),
+                            request.hasFiles(), listener);
         }
         var listed = original != null && !request.items().given()
                 ? request.items().ofCopy(api, new NamedTask(original.name(), original, swarm), files, listener)
@@ -256,8 +259,9 @@ public final class Submission {
                 : new Sample(step.path("items").size(),
                         Objects.requireNonNullElse(request.items().sampleOf(), listed.names().size()));
         var stored = token.map(found -> RepositoryRequest.store(found, api, swarm, listener));
-        var sources = request.repositories().fields(repositories, stored.map(found -> found.secret().name()).orElse(null),
-                parallelism);
+        var sources = request.repositories()
+                .fields(repositories, stored.map(found -> found.secret().name()).orElse(null),
+                        parallelism);
         sources.writeTo(original == null ? fields : original.json().withObject("/spec"));
         sources.addSchedule(fields);
         if (original != null) {

@@ -163,7 +163,8 @@ public record TaskRequest(@Nullable String script, @Nullable String from, @Nulla
 
     /** Throws Invalid for fields that do not go together. */
     void check() {
-        repositories.check(from != null, inputs.given() || items.given(), model.tokens() != null || model.maxCost() != null,
+        repositories.check(from != null, inputs.given() || items.given(),
+                model.tokens() != null || model.maxCost() != null,
                 awaited);
         items.check(from != null, inputs.given());
         require(from == null && !items.given() || !vote.given(),
@@ -171,7 +172,8 @@ public record TaskRequest(@Nullable String script, @Nullable String from, @Nulla
         require(model.given() || model.tools().isEmpty(), SCRIPT_OR_PROMPT);
         require(model.given() || script != null || from != null,
                 "name a script file (swarm task submit count.sh), or a command after -- (swarm task submit -- wc -w README.md)");
-        require(!alwaysBudgeted || model.tokens() == null || model.tokens() > 0, "--tokens needs a number of at least 1");
+        require(!alwaysBudgeted || model.tokens() == null || model.tokens() > 0,
+                "--tokens needs a number of at least 1");
         ModelRequest.checkMaxCost(model.maxCost());
         vote.validate(model, hasFiles(), from != null, sandbox != null);
     }

@@ -13,10 +13,12 @@ class TaskRowTest {
     @ParameterizedTest
     @ValueSource(strings = {"Invalid", "NotAvailable"})
     void aRefusedTaskIsNotShownAsPending(String reason) throws JsonProcessingException {
-        var task = new KubeObject((ObjectNode) new ObjectMapper().readTree("""
-                {"metadata": {"name": "t"},
-                 "status": {"phase": "Pending", "conditions": [{"type": "Accepted", "status": "False", "reason": "%s"}]}}
-                """.formatted(reason)));
+        var task = new KubeObject((ObjectNode) new ObjectMapper().readTree(
+                """
+                        {"metadata": {"name": "t"},
+                         "status": {"phase": "Pending", "conditions": [{"type": "Accepted", "status": "False", "reason": "%s"}]}}
+                        """
+                        .formatted(reason)));
 
         assertEquals("Refused", TaskRow.ofResource(task, "").phase());
     }

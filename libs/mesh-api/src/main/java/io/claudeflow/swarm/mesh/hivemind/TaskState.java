@@ -49,7 +49,9 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
             @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
             @Nullable String reason, @Nullable String message, CheckpointInfo saved, List<JobAttempt> jobs,
             List<SubtaskState> subtasks, List<TaskTransition> transitions) {
-        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent, progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message, saved, jobs, subtasks, transitions, null, null, null, null, 0, TaskOutput.NONE);
+        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
+                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
+                saved, jobs, subtasks, transitions, null, null, null, null, 0, TaskOutput.NONE);
     }
 
     /** A copy with a decision. */

@@ -117,7 +117,8 @@ class PricesTest {
 
     @Test
     void ollamaOnThisMachineAndTheSwarmsOwnModelAreFree() {
-        var own = new GatewayConfig.Provider("http://demo-llm:8080/v1", null, Map.of(), null, true, Map.of(), Map.of(), 0);
+        var own = new GatewayConfig.Provider("http://demo-llm:8080/v1", null, Map.of(), null, true, Map.of(), Map.of(),
+                0);
         assertTrue(prices(own).find(own, "local", 1, NOW).orElseThrow().isFree());
         assertTrue(find("http://127.0.0.1:11434/v1", "qwen3", 1, NOW).orElseThrow().isFree());
     }

@@ -27,7 +27,9 @@ class ContractJsonTest {
             .resume(new Resume(true, Duration.ofSeconds(5), List.of("/checkpoint")))
             .place(StepPlace.JOB)
             .workflow(new Workflow(
-                    List.of(new Subtask("a", "echo", List.of("b"), "coder", "true", List.of("x"), 2, true, null, null, null, false)), false))
+                    List.of(new Subtask("a", "echo", List.of("b"), "coder", "true", List.of("x"), 2, true, null, null,
+                            null, false)),
+                    false))
             .build();
     private static final StepKey STEP = new StepKey("t", "", 2);
 
@@ -55,7 +57,8 @@ class ContractJsonTest {
                 new HivemindCommand.AckTasks(List.of(new HivemindCommand.AckTasks.Ack("t", 9))),
                 new HivemindCommand.DrainSwarm(Duration.ofSeconds(30), "deleted"),
                 new HivemindCommand.SetMembership(3, 7),
-                new HivemindCommand.SetTopology(Topology.RING, List.of("planner", "executor"), DecisionSettings.NONE, 7, SwarmModels.NONE),
+                new HivemindCommand.SetTopology(Topology.RING, List.of("planner", "executor"), DecisionSettings.NONE, 7,
+                        SwarmModels.NONE),
                 new HivemindCommand.ProposeDecision("d", "me", "?",
                         List.of(new HivemindCommand.ProposeDecision.Option("a", "")), DecisionSettings.NONE),
                 new HivemindCommand.ReadDecision("d", Duration.ofSeconds(3)),
@@ -67,7 +70,8 @@ class ContractJsonTest {
                 new HivemindCommand.RecordUsage(1, "t", new TokenUsage(1, 2, 3, 4), 5, null, null, false, null),
                 new HivemindCommand.AdmitToolCall(1, STEP, "a-0", "docs", "delete", "{}", false, true, null),
                 new HivemindCommand.SetCosts("m", Map.of("k", Map.of("a-0", 1.5f)), Duration.ofSeconds(90)),
-                new HivemindCommand.ReadCredentials(), new HivemindCommand.ReportCalls(SwarmBudget.NONE, List.of(), 0, List.of()),
+                new HivemindCommand.ReadCredentials(),
+                new HivemindCommand.ReportCalls(SwarmBudget.NONE, List.of(), 0, List.of()),
                 new HivemindCommand.ReadRegister("r"),
                 new HivemindCommand.WriteRegister("r", Long.MAX_VALUE, "v"));
         assertEquals(HivemindCommand.class.getPermittedSubclasses().length, commands.size(), "one of each");
@@ -83,7 +87,8 @@ class ContractJsonTest {
         var transition = new TaskTransition(4, Instant.ofEpochMilli(1_000), "Assigned", "a-0", 1, "to a-0");
         var task = new TaskState("t", TaskOrigin.KUBERNETES, "ns", "n", 1, 4, TaskPhase.RUNNING, 1, List.of("a-0"), 10,
                 "half", Instant.EPOCH, Instant.EPOCH, null, null, null, false, null, null,
-                new CheckpointInfo(1, 3L, Instant.EPOCH, Duration.ofSeconds(4)), List.of(new JobAttempt(STEP, true, Map.of())),
+                new CheckpointInfo(1, 3L, Instant.EPOCH, Duration.ofSeconds(4)),
+                List.of(new JobAttempt(STEP, true, Map.of())),
                 List.of(new SubtaskState("a", SubtaskState.Phase.BLOCKED, 0, 1, List.of(), null)), List.of(transition));
         var state = new SwarmState("uid", 1, 2, 0, List.of(0, 1, 2), "a-0", 5, Map.of("coder", 2), 1, 1,
                 SwarmState.Drain.NONE, List.of(new DecisionNews("d", 1, "Opened", "a?", Instant.EPOCH)), 4, 9);

@@ -16,7 +16,8 @@ final class CutSecrets {
     private static final Pattern TOKEN = Pattern
             .compile("[\\w+/-]{0,64}?(?=[A-Za-z]*+\\d++[A-Za-z]++\\d)([A-Za-z\\d]{12})[\\w+/-]*+=*");
     /** Ordinary words and names have none of these sequences. */
-    private static final Pattern UNUSUAL = Pattern.compile("\\d[A-Za-z]|[a-z][A-Z].?[A-Z\\d]|[A-Z]{2}[a-z]|[!#%&*+^~$?]");
+    private static final Pattern UNUSUAL = Pattern
+            .compile("\\d[A-Za-z]|[a-z][A-Z].?[A-Z\\d]|[A-Z]{2}[a-z]|[!#%&*+^~$?]");
     /** The end of a line, or an ellipsis. */
     private static final Pattern AFTER_CUT = Pattern.compile("[\\r\\n]|\\z|\\.{3}|\\xE2\\x80\\xA6");
     private static final int MIN_LENGTH = 8;
@@ -64,7 +65,8 @@ final class CutSecrets {
     Optional<Cut> atStartOf(String text) {
         var below = rules.floorEntry(text);
         if (below != null && text.startsWith(below.getKey())
-                && sharedLength(text, Objects.requireNonNullElse(rules.higherKey(text), "")) <= below.getKey().length()) {
+                && sharedLength(text, Objects.requireNonNullElse(rules.higherKey(text), "")) <= below.getKey()
+                        .length()) {
             return Optional.empty();
         }
         return Stream.concat(Stream.ofNullable(below), Stream.ofNullable(rules.higherEntry(text)))

@@ -64,7 +64,8 @@ public final class SecretMask {
 
     private SecretMask(Consumer<SecretMask> fill) {
         fill.accept(this);
-        prefixLength = Math.min(MAX_PREFIX_LENGTH, variables.keySet().stream().mapToInt(String::length).min().orElse(0));
+        prefixLength = Math.min(MAX_PREFIX_LENGTH,
+                variables.keySet().stream().mapToInt(String::length).min().orElse(0));
         Stream.concat(variables.keySet().stream(), cuts.wholes().stream())
                 .forEach(form -> reachByPrefix.merge(prefix(form, 0), form.length() + CutSecrets.LOOKAHEAD, Math::max));
         maxReach = reachByPrefix.values().stream().reduce(0, Math::max);
@@ -199,7 +200,9 @@ public final class SecretMask {
         int end = isEmpty() ? 0 : Math.min(limit, bytes.length() - prefixLength + 1);
         for (int at = 0; at < end; at++) {
             var reach = reachByPrefix.get(prefix(bytes, at));
-            var match = reach == null ? null : longestMatch(bytes.substring(at, Math.min(bytes.length(), at + reach)), at);
+            var match = reach == null
+                    ? null
+                    : longestMatch(bytes.substring(at, Math.min(bytes.length(), at + reach)), at);
             if (match != null) {
                 matches.add(match);
                 at = match.end() - 1;

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.client.kube;
 
-import io.claudeflow.swarm.kit.kube.SocketExtension;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -9,6 +8,7 @@ import io.claudeflow.swarm.client.http.PercentEncoding;
 import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.kube.SocketExtension;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -94,4 +94,3 @@ public record Clients(DataDirectory data) {
         return name.matches("\\d{1,18}") && ProcessHandle.of(Long.parseLong(name)).filter(Processes::runs).isPresent();
     }
 }
-

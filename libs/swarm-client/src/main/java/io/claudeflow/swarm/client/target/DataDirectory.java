@@ -55,4 +55,3 @@ public record DataDirectory(Path path, String option) {
         return path.resolve("logs").resolve("console.log");
     }
 }
-

@@ -101,4 +101,3 @@ public record KubeTarget(List<Path> kubeconfigs, String unreachable, String opti
                 .filter(data -> RunRecord.running(data.runRecord()).isPresent());
     }
 }
-

@@ -48,4 +48,3 @@ public enum Lifetime {
         return data.path().resolve(name);
     }
 }
-

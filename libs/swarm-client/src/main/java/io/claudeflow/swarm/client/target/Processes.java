@@ -36,4 +36,3 @@ public final class Processes {
         return true;
     }
 }
-

@@ -90,4 +90,3 @@ public record RunRecord(long pid, Instant started, Map<String, Long> terms, Stri
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }
-

@@ -27,4 +27,3 @@ public record SwarmSelection(@Nullable Path kubeconfig, @Nullable String name, @
         return namespace == null ? fallback : namespace;
     }
 }
-

@@ -6,4 +6,3 @@
 package io.claudeflow.swarm.client.target;
 
 import org.jspecify.annotations.NullMarked;
-

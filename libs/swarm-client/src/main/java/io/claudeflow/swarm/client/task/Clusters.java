@@ -48,7 +48,8 @@ public final class Clusters {
             return cluster;
         }
         var release = cluster.text("status.release");
-        throw new SwarmException(ErrorCode.INVALID, "this command is of release " + Release.VERSION + ", and SwarmCluster "
+        throw new SwarmException(ErrorCode.INVALID, "this command is of release " + Release.VERSION
+                + ", and SwarmCluster "
                 + cluster.name() + " runs " + (release.isEmpty() ? "an earlier release" : "release " + release)
                 + "; use the command of the swarm's release, or upgrade the swarm. To upgrade a local swarm, run swarm down, and then swarm up");
     }

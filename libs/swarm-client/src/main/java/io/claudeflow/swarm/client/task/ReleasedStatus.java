@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * is not written again, so never change a text here. Pure.
  */
 public final class ReleasedStatus {
-    private static final Pattern REFUSED_KEY = Pattern.compile("the key in llm\\.secretRef|model ended with status 401");
+    private static final Pattern REFUSED_KEY = Pattern
+            .compile("the key in llm\\.secretRef|model ended with status 401");
     private static final Map<String, Pattern> CODES = Map.of(TaskCodes.KEY_REFUSED, REFUSED_KEY, //
             TaskCodes.CHECK_LACKS_DEPENDENCY, Pattern.compile("consensus\\.stopIfMissing is set$"), //
             TaskCodes.BUDGET_SPENT, Pattern.compile("the (task|swarm)'s budget of [^;]{1,80} is spent"));

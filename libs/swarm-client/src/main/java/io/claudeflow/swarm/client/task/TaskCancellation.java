@@ -19,7 +19,8 @@ public record TaskCancellation(KubeApi api, String namespace, Listener listener,
             var task = other.get();
             try (var hivemind = Services.hivemind(api, task.swarm())) {
                 var state = hivemind.post(task.path() + "/cancel", JsonNodeFactory.instance.objectNode());
-                states.accept(name + " is " + (state.has("finishedAt") ? state.path("phase").asText() : "being cancelled"));
+                states.accept(
+                        name + " is " + (state.has("finishedAt") ? state.path("phase").asText() : "being cancelled"));
             }
         } else if (tasks.cancel(name)) {
             states.accept("swarmtask.swarm.claudeflow.io/" + name + " cancelled");

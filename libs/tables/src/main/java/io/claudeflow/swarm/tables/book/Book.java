@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class Book implements Closeable {
     /** The number of columns that the swarm adds to a sheet: for warnings, for confirmations and for row keys. */
     private static final int OWN_COLUMNS = 3;
-    private static final Set<UpdateEvents.Event> TO_CHECK = Set.of(UpdateEvents.Event.OUTDATED, UpdateEvents.Event.FAILED,
+    private static final Set<UpdateEvents.Event> TO_CHECK = Set.of(UpdateEvents.Event.OUTDATED,
+            UpdateEvents.Event.FAILED,
             UpdateEvents.Event.DIFFERS, UpdateEvents.Event.OMITTED, UpdateEvents.Event.REPEATED);
 
     private final XlsxFile file;

@@ -86,7 +86,8 @@ final class Layout {
         boolean hasHadNoPlace = at < 0 || columns.get(at).hidden();
         if (at < 0) {
             at = columns.size();
-            append(otherHeadings.contains(wanted.heading()) ? wanted.headed(unusedHeading(wanted.heading())) : wanted, -1);
+            append(otherHeadings.contains(wanted.heading()) ? wanted.headed(unusedHeading(wanted.heading())) : wanted,
+                    -1);
         } else {
             columns.set(at, wanted.headed(columns.get(at).heading()));
         }

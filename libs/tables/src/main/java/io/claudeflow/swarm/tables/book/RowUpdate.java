@@ -237,7 +237,8 @@ final class RowUpdate {
                 && (fresh.mark().isOfAPerson() || isSameSubject(column, subject))) {
             if (!agree) {
                 sheet.events()
-                        .add(fresh.mark().isOfAPerson() ? UpdateEvents.Event.CORRECTED : UpdateEvents.Event.REVERTED, address(place));
+                        .add(fresh.mark().isOfAPerson() ? UpdateEvents.Event.CORRECTED : UpdateEvents.Event.REVERTED,
+                                address(place));
                 writer.trace(row, place);
             }
             write(column, fresh);
@@ -316,7 +317,8 @@ final class RowUpdate {
         sheet.events()
                 .add(outdated
                         ? UpdateEvents.Event.OUTDATED
-                        : own.state() == State.STORED ? UpdateEvents.Event.UNKNOWN : UpdateEvents.Event.KEPT, address(place));
+                        : own.state() == State.STORED ? UpdateEvents.Event.UNKNOWN : UpdateEvents.Event.KEPT,
+                        address(place));
         writer.mark(row, place, outdated ? Mark.TO_CHECK : Mark.CHANGED, note);
     }
 

@@ -29,7 +29,8 @@ final class SheetUpdate {
     /** The subject of one row of each item that has earlier values on this sheet, by the item's owner number. */
     private final Map<Integer, Subject> answered = new HashMap<>();
 
-    SheetUpdate(XlsxFile file, FoundSheet found, Draft draft, ItemNumbers owners, UpdateEvents events, StoreState store) {
+    SheetUpdate(XlsxFile file, FoundSheet found, Draft draft, ItemNumbers owners, UpdateEvents events,
+            StoreState store) {
         this.file = file;
         this.found = found;
         this.draft = draft;
@@ -146,7 +147,8 @@ final class SheetUpdate {
         var number = "row " + (found.rowPlace(at) + 1);
         switch (state) {
             case GONE, SUPERSEDED -> events.add(
-                    owners.isNewlySuperseded(before.owner()) ? UpdateEvents.Event.SUPERSEDED : UpdateEvents.Event.GONE, number);
+                    owners.isNewlySuperseded(before.owner()) ? UpdateEvents.Event.SUPERSEDED : UpdateEvents.Event.GONE,
+                    number);
             case REPEATED -> events.add(UpdateEvents.Event.REPEATED, number);
             case FAILED -> events.add(UpdateEvents.Event.FAILED, number);
             case OMITTED -> {

@@ -40,10 +40,12 @@ final class SourceLines {
     private static final Pattern LISP_FILE = Pattern.compile("\\.(clj[sc]?|el|lisp|scm|rkt)$");
     private static final Pattern SYMBOL = Pattern.compile("[\\p{L}\\p{N}_$*+!?<>=-]++");
     private static final Pattern LISP_DEFINITION = Pattern.compile(
-            "\\((?:defn-?|defun|defmacro|defmulti|defprotocol|defrecord|deftype|define(?= \\()) (?:\\^\\S++ )*+\\(?(" + SYMBOL + ")");
+            "\\((?:defn-?|defun|defmacro|defmulti|defprotocol|defrecord|deftype|define(?= \\()) (?:\\^\\S++ )*+\\(?("
+                    + SYMBOL + ")");
     /** The beginning of a list of the names that a module exports. */
-    private static final Pattern EXPORTS = Pattern.compile("(?:module\\.)?exports(?:\\.[\\w$]++)? = |export (?:type )?(?=\\{)"
-            + "|export default |__all__ \\+?= |-export(?=\\()|our @EXPORT\\w*+ = qw");
+    private static final Pattern EXPORTS = Pattern
+            .compile("(?:module\\.)?exports(?:\\.[\\w$]++)? = |export (?:type )?(?=\\{)"
+                    + "|export default |__all__ \\+?= |-export(?=\\()|our @EXPORT\\w*+ = qw");
     private static final Pattern ONLY_NAMES = Pattern
             .compile("[(\\[{]*+(?!.*\\b(?:function|class)\\b)[\\w$\"',:./ -]*+(?:[)\\]}]++(?: from \\S++)?)?[;.]?");
     private static final Pattern OPEN_LIST = Pattern.compile("[(\\[{][^)\\]}]*+");
@@ -125,9 +127,10 @@ final class SourceLines {
     List<String> definitions(List<String> lines) {
         var names = new ArrayList<String>();
         for (int at = 0; !prose && at < lines.size(); at++) {
-            var line = lines.get(at) + (at + 1 < lines.size() && (lines.get(at + 1).equals("{") || lines.get(at + 1).startsWith("=> "))
-                    ? " " + lines.get(at + 1)
-                    : "");
+            var line = lines.get(at)
+                    + (at + 1 < lines.size() && (lines.get(at + 1).equals("{") || lines.get(at + 1).startsWith("=> "))
+                            ? " " + lines.get(at + 1)
+                            : "");
             if (line.length() <= MAX_LINE_CHARS && !STATEMENT.matcher(line).lookingAt()) {
                 (lisp ? Stream.of(LISP_DEFINITION) : DEFINITIONS.stream())
                         .map(form -> form.matcher(line))

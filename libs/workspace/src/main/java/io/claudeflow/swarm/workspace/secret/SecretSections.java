@@ -18,8 +18,9 @@ final class SecretSections {
     private static final Pattern DATA = Pattern
             .compile("(?ms)^(data|stringData):(?:\\s*+#[^\\n]*+){0,50}+\\s*?^(\\h++)(?=\\S).*?(?=^\\w|\\z)");
     /** The data in braces, as in JSON. */
-    private static final Pattern INLINE_DATA = Pattern.compile("(?m)(?:^|(?<=[{,] ?)|^ {2,4}(?=\"))\"?(?:data|stringData)\"?:\\s*+"
-            + "\\{(?!\\{)(?:\"[^\"]*+\"|'[^']*+'|[^}\"']++){0,2000}+");
+    private static final Pattern INLINE_DATA = Pattern
+            .compile("(?m)(?:^|(?<=[{,] ?)|^ {2,4}(?=\"))\"?(?:data|stringData)\"?:\\s*+"
+                    + "\\{(?!\\{)(?:\"[^\"]*+\"|'[^']*+'|[^}\"']++){0,2000}+");
     private static final Pattern INLINE_NAME = Pattern.compile("[{,]\\s*+[\"']?[\\w.-]++[\"']?:\\h*+");
     private static final Pattern TOKENS = Pattern
             .compile("\"(?:github-oauth|gitlab-oauth|gitlab-token|bearer)\"\\s*+:\\s*+\\{[^}]*+");

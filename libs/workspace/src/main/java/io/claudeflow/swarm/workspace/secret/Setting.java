@@ -166,7 +166,9 @@ public record Setting(String value, String text) {
                 || amongCredentials && SECRET_NAME_OF_CREDENTIALS.matcher(name).matches();
         boolean namesKey = name.matches("(.*_)?key") && SECRET_NAME_OF_CREDENTIALS.matcher(name).matches();
         if (!hasSecretName && !amongCredentials && !namesKey || name.equals("key")
-                && KEY_REFERENCE.matcher(text).region(Math.max(0, named.start() - 3 * MAX_INDENT), named.start()).find()) {
+                && KEY_REFERENCE.matcher(text)
+                        .region(Math.max(0, named.start() - 3 * MAX_INDENT), named.start())
+                        .find()) {
             return;
         }
         valueAfter(path, kind, text, named).ifPresent(match -> {
@@ -182,7 +184,8 @@ public record Setting(String value, String text) {
             boolean isReference = !SearchedFile.isPersonal(path) && Wording.onlyRefers(named.group(1), value)
                     || text.charAt(match.end() - 1) != '\'' && isVariable(path, value);
             // The lines of a key are found apart from the markers around them.
-            if (isSecret && !isReference && !value.contains("-----BEGIN") && (amongCredentials || !words(value).equals(name))) {
+            if (isSecret && !isReference && !value.contains("-----BEGIN")
+                    && (amongCredentials || !words(value).equals(name))) {
                 Stream.of(value, CONTINUATION.matcher(written).replaceAll("\n"))
                         .distinct()
                         .forEach(form -> found.add(of(form, text, named, match)));
@@ -213,7 +216,8 @@ public record Setting(String value, String text) {
     /** Outside a file with credentials, words with spaces between them or in another alphabet are rather a label than a secret. */
     private static boolean hasFormOfSecret(SearchedFile kind, String name, String value) {
         boolean mayBeShort = kind == SearchedFile.SETTINGS && PASSWORD_NAME.matcher(name).matches()
-                || name.endsWith("key") && SECRET_NAME.matcher(name).matches() && value.matches("(?=.*\\d).*[A-Za-z].*");
+                || name.endsWith("key") && SECRET_NAME.matcher(name).matches()
+                        && value.matches("(?=.*\\d).*[A-Za-z].*");
         return (mayBeShort || value.length() >= MIN_LENGTH)
                 && value.matches("[!-~]++(\\s*\\n\\s*+[!-~]++){0,200}+|(?=.*\\d)\\S++");
     }

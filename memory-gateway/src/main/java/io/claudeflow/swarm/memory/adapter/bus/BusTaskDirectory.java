@@ -59,11 +59,11 @@ public final class BusTaskDirectory implements TaskDirectory {
         return leader.ask(new HivemindCommand.ReadArtifacts(taskUid, subtasks), HivemindReply.Artifacts.class)
                 .map(Optional::of)
                 .recover(cause -> SwarmException.hasCode(cause, ErrorCode.NOT_FOUND)
-                                ? Future.succeededFuture(Optional.empty())
-                                : Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
-                                        "the hive-mind does not say which artifacts the task has: "
-                                                + cause.getMessage(),
-                                        cause)));
+                        ? Future.succeededFuture(Optional.empty())
+                        : Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
+                                "the hive-mind does not say which artifacts the task has: "
+                                        + cause.getMessage(),
+                                cause)));
     }
 
     @Override
@@ -89,9 +89,9 @@ public final class BusTaskDirectory implements TaskDirectory {
         return leader.ask(new HivemindCommand.CheckHolder(taskUid, agent), HivemindReply.Committed.class)
                 .<Void>mapEmpty()
                 .recover(cause -> Future.failedFuture(SwarmException.hasCode(cause, ErrorCode.FORBIDDEN)
-                                ? cause
-                                : new SwarmException(ErrorCode.UNAVAILABLE,
-                                        "the hive-mind does not say which agents run the task: " + cause.getMessage(),
-                                        cause)));
+                        ? cause
+                        : new SwarmException(ErrorCode.UNAVAILABLE,
+                                "the hive-mind does not say which agents run the task: " + cause.getMessage(),
+                                cause)));
     }
 }

@@ -81,7 +81,8 @@ class BackendsIT {
             case ETCD -> EtcdProcess.start(own);
             case HAZELCAST -> HazelcastProcess.start(own, 64 << 20);
         }) {
-            var config = Fixtures.storeConfig(backend, server.address(), ServerProcess.PASSWORD, Duration.ofSeconds(20));
+            var config = Fixtures.storeConfig(backend, server.address(), ServerProcess.PASSWORD,
+                    Duration.ofSeconds(20));
             try (var store = new OpenStore<EntryStore>((vertx, context) -> switch (backend) {
                 case REDIS -> new RedisStore(vertx, context, config, new FakeLeadershipLedger(), CLOCK);
                 case ETCD -> new EtcdStore(vertx, config, CLOCK);

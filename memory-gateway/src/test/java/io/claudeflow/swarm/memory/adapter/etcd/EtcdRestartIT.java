@@ -39,7 +39,8 @@ class EtcdRestartIT extends RestartContract {
 
     @Override
     protected EntryStore store(Vertx vertx, Context context, String addresses, Duration deadline) {
-        return new EtcdStore(vertx, Fixtures.storeConfig(MemoryBackend.ETCD, addresses, ServerProcess.PASSWORD, deadline),
+        return new EtcdStore(vertx,
+                Fixtures.storeConfig(MemoryBackend.ETCD, addresses, ServerProcess.PASSWORD, deadline),
                 InstantSource.system());
     }
 }

@@ -98,7 +98,8 @@ class EtcdStoreIT extends EntryStoreContract {
 
     private OpenStore<EtcdStore> store(InstantSource clock) {
         return new OpenStore<>((vertx, _) -> new EtcdStore(vertx,
-                Fixtures.storeConfig(MemoryBackend.ETCD, server().address(), ServerProcess.PASSWORD, Duration.ofSeconds(5)),
+                Fixtures.storeConfig(MemoryBackend.ETCD, server().address(), ServerProcess.PASSWORD,
+                        Duration.ofSeconds(5)),
                 clock));
     }
 

@@ -103,7 +103,8 @@ class RefusedWritesIT {
 
     private static OpenStore<RedisStore> open(ServerProcess redis) {
         return new OpenStore<>((vertx, context) -> new RedisStore(vertx, context,
-                Fixtures.storeConfig(MemoryBackend.REDIS, redis.address(), ServerProcess.PASSWORD, Duration.ofSeconds(5)),
+                Fixtures.storeConfig(MemoryBackend.REDIS, redis.address(), ServerProcess.PASSWORD,
+                        Duration.ofSeconds(5)),
                 new FakeLeadershipLedger(), InstantSource.system()));
     }
 

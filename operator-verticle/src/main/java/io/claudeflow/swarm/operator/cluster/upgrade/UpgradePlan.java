@@ -58,7 +58,8 @@ public record UpgradePlan(List<HasMetadata> mesh, List<Pod> trialPods, Optional<
                     ? fragileTask.get().map(UpgradePlan::waitingFor)
                     : Optional.empty());
             if (obstacle.isPresent()) {
-                return new UpgradePlan(desired.stream().filter(object -> ClusterObjects.template(object).findAny().isEmpty()).toList(),
+                return new UpgradePlan(
+                        desired.stream().filter(object -> ClusterObjects.template(object).findAny().isEmpty()).toList(),
                         trials, obstacle);
             }
         }

@@ -23,7 +23,8 @@ final class AgentStatus {
     private AgentStatus() {}
 
     /** State of an agent besides its Pod. */
-    record Seen(boolean connected, boolean otherRelease, int running, Optional<ConditionState> models, Optional<String> llmProblem) {}
+    record Seen(boolean connected, boolean otherRelease, int running, Optional<ConditionState> models,
+            Optional<String> llmProblem) {}
 
     /**
      * Computes the status.

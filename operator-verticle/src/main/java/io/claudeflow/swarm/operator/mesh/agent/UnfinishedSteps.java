@@ -37,7 +37,8 @@ final class UnfinishedSteps {
     boolean keepPodOf(String agentUid) {
         long now = nanoTime.getAsLong();
         if (ledger.connected().contains(agentUid)
-                || now - started > PATIENCE.toNanos() && ledger.state().filter(state -> state.queued() > 0).isPresent()) {
+                || now - started > PATIENCE.toNanos()
+                        && ledger.state().filter(state -> state.queued() > 0).isPresent()) {
             return false;
         }
         var busy = last;

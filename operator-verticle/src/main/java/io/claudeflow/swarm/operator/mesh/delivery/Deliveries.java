@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.operator.mesh.delivery;
 
-import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestStatus;
@@ -9,6 +8,7 @@ import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.operator.mesh.feedback.FollowUpFeedback;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;

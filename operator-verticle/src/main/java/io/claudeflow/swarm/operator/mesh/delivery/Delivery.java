@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.operator.mesh.delivery;
 
-import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.InputSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
@@ -11,6 +10,7 @@ import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Proof;

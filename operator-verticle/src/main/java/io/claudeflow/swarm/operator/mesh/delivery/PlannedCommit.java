@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.operator.mesh.delivery;
 
-import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.claudeflow.swarm.forges.BranchRule;
 import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the mesh operator's part of the SwarmCluster's status: {@code status.mesh} and its conditions. */
 final class MeshReport {
-    private static final Set<String> HINDRANCES = Set.of(ConditionCatalog.OTHER_RELEASE, ConditionCatalog.POD_FAILED, ConditionCatalog.REFUSED,
+    private static final Set<String> HINDRANCES = Set.of(ConditionCatalog.OTHER_RELEASE, ConditionCatalog.POD_FAILED,
+            ConditionCatalog.REFUSED,
             ConditionCatalog.NAME_TAKEN);
 
     private MeshReport() {}
@@ -110,7 +111,8 @@ final class MeshReport {
                                 mesh.drain()))
                 .backups(backups == null
                         ? null
-                        : new BackupStatus(backups.items(), null, backups.request(), backups.requestedBackup(), null, null, null))
+                        : new BackupStatus(backups.items(), null, backups.request(), backups.requestedBackup(), null,
+                                null, null))
                 .conditions(status.conditions()
                         .stream()
                         .map(condition -> condition.edit().withMessage("").build())

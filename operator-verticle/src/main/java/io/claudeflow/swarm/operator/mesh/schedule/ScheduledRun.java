@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.operator.mesh.schedule;
 
-import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.operator.mesh.template.TemplateRun;
 import java.time.DateTimeException;
 import java.time.Instant;

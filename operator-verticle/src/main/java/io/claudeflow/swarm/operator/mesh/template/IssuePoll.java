@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.operator.mesh.template;
 
-import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.PullRequestSpec;
 import io.claudeflow.swarm.forges.Forge;
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.operator.mesh.delivery.Markdown;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.operator.mesh.template;
 
-import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.forges.Reviews.Event;
 import io.claudeflow.swarm.forges.Reviews.Pull;
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.operator.mesh.feedback.Feedback;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.operator.mesh.template;
 
-import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.RepositoriesSpec;
@@ -8,6 +7,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.operator.mesh.delivery.Deliveries;
 import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.forges.contract.Clone;
 import io.claudeflow.swarm.forges.fake.FakeRepository;
 import io.claudeflow.swarm.forges.fake.FakeServer;
+import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.operator.FakeChanges;
 import io.claudeflow.swarm.operator.TestSwarm;
 import io.claudeflow.swarm.operator.TestTasks;

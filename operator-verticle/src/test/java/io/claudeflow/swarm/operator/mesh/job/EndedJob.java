@@ -69,7 +69,9 @@ final class EndedJob implements AutoCloseable {
 
     /** @param logs the client that is asked for the log */
     Optional<String> reconcile(KubernetesClient logs, Duration afterTheEnd) {
-        var state = TaskStateBuilder.task(task.ledgerUid(), TaskPhase.RUNNING).jobs(new JobAttempt(step, true, Map.of())).build();
+        var state = TaskStateBuilder.task(task.ledgerUid(), TaskPhase.RUNNING)
+                .jobs(new JobAttempt(step, true, Map.of()))
+                .build();
         return jobs.reconcile(task, state, spec, cluster, END.plus(afterTheEnd), logs);
     }
 

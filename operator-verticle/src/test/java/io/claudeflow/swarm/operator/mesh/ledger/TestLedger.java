@@ -83,7 +83,9 @@ public final class TestLedger implements HivemindClient {
 
     /** These agents of this release, and these of another one, have an open stream. */
     public void present(Set<String> connected, Set<String> ofOtherRelease) {
-        ledgerState.present(new HivemindReply.Presence(new SwarmState(swarm.clusterUid(), 1, 1, 0, List.of(0), null, 0, Map.of(), 0, 0,
-                SwarmState.Drain.NONE, List.of(), 0, 0), connected, ofOtherRelease));
+        ledgerState.present(new HivemindReply.Presence(
+                new SwarmState(swarm.clusterUid(), 1, 1, 0, List.of(0), null, 0, Map.of(), 0, 0,
+                        SwarmState.Drain.NONE, List.of(), 0, 0),
+                connected, ofOtherRelease));
     }
 }

@@ -67,7 +67,8 @@ class TaskSuccessionTest {
         var template = task("saved", "",
                 "clusterUid: old-uid, schedule: {nextRunAt: next, lastRunAt: last, lastRun: run, resumedAt: once}");
 
-        assertEquals(new ScheduleStatus(null, "last", "run", "once", null, null), STATUS.inherited(template).schedule());
+        assertEquals(new ScheduleStatus(null, "last", "run", "once", null, null),
+                STATUS.inherited(template).schedule());
         assertEquals(new ScheduleStatus(null, "last", "run", null, null, null),
                 STATUS.recreated(task("later", "", ""), template).schedule());
     }

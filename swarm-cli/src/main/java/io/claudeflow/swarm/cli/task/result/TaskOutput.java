@@ -152,7 +152,9 @@ public final class TaskOutput {
     }
 
     private void printResult(TaskFollower follower, TaskView ended, boolean hasTable) throws InterruptedException {
-        var result = !hasTable || ended.hasOwnStep() ? follower.wholeResult(ended.status().result()).stripTrailing() : "";
+        var result = !hasTable || ended.hasOwnStep()
+                ? follower.wholeResult(ended.status().result()).stripTrailing()
+                : "";
         if (!result.isEmpty() && sample != null && file == null) {
             terminal.say("The combined answer: " + result);
         } else if (!result.isEmpty()) {

@@ -87,7 +87,8 @@ public final class TaskSubmitCommand implements Callable<Integer> {
                                         + ", where the swarm was started; --input . gives it a copy of this folder"));
             }
             return new TaskOutput(api, context.terminal(), submitted.sample(), task.items().outputFile(context))
-                    .submitted(submitted.swarm(), submitted.task(), submitted.created(), task.waits(), waitTimeout.limit);
+                    .submitted(submitted.swarm(), submitted.task(), submitted.created(), task.waits(),
+                            waitTimeout.limit);
         }
     }
 

@@ -61,7 +61,8 @@ public final class TaskItemsCommand implements Callable<Integer> {
         Usage.require(explode == null || output == Format.csv,
                 "--explode needs -o csv, or a .csv, .xlsx or .jsonl file");
         try (var api = where.api(context)) {
-            new ItemsPrinter(context.terminal(), output, subtask, phase, explode, file).print(api, where.named(api, name));
+            new ItemsPrinter(context.terminal(), output, subtask, phase, explode, file).print(api,
+                    where.named(api, name));
         }
         return ExitCode.OK;
     }

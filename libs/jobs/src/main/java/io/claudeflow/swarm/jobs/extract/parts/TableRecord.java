@@ -31,7 +31,8 @@ import java.util.Optional;
  * @param budget the budget of all parts together
  * @param ended whether the table was delivered, so that the same command begins a new table
  */
-public record TableRecord(String table, String identity, String inputs, Path directory, JsonNode job, List<String> models,
+public record TableRecord(String table, String identity, String inputs, Path directory, JsonNode job,
+        List<String> models,
         TableItems.Limits limits, TaskBudget budget, boolean ended) {
     /** No swarm can have this name. */
     private static final String FOLDER = ".tables";

@@ -66,7 +66,8 @@ public final class LearnedMarks {
     }
 
     /** Call it after the corrections have been applied. It reads texts only if a lesson is about a field of these runs. */
-    public static void add(List<JsonNode> runs, List<? extends Lesson> taught, StoredTexts texts, Consumer<String> warnings)
+    public static void add(List<JsonNode> runs, List<? extends Lesson> taught, StoredTexts texts,
+            Consumer<String> warnings)
             throws InterruptedException {
         if (taught.isEmpty()) {
             return;

@@ -25,7 +25,8 @@ public record StoredTexts(Memory memory) {
     }
 
     /** Gives each content with its text to the reader, on several threads at once. */
-    public Optional<Loss> read(Collection<String> contents, BiConsumer<String, String> reader) throws InterruptedException {
+    public Optional<Loss> read(Collection<String> contents, BiConsumer<String, String> reader)
+            throws InterruptedException {
         var all = List.copyOf(contents);
         int lost = all.size();
         for (int from = 0; from < all.size(); from += MemoryClient.MAX_BATCH) {

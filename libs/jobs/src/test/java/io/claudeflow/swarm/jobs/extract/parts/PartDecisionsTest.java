@@ -126,7 +126,8 @@ class PartDecisionsTest {
         var record = TableRecord.of(golden);
         assertEquals(golden.toString(), record.json().toString());
         var job = ExtractRequest.ofRecord(record.job());
-        assertEquals(List.of(List.of("invoices"), true, "lines"), Arrays.asList(job.inputs(), job.each(), job.explode()));
+        assertEquals(List.of(List.of("invoices"), true, "lines"),
+                Arrays.asList(job.inputs(), job.each(), job.explode()));
 
         var context = Caller.of(Listener.SILENT, Map.of("HOME", home.toString()), home);
         record.save(context);

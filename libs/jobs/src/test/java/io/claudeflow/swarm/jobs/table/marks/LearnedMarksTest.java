@@ -29,7 +29,8 @@ class LearnedMarksTest {
         return contents.stream().filter(TEXTS::containsKey).collect(Collectors.toMap(one -> one, TEXTS::get));
     });
 
-    private record StoredLesson(String fingerprint, String item, Map<String, String> places, Map<String, JsonNode> values)
+    private record StoredLesson(String fingerprint, String item, Map<String, String> places,
+            Map<String, JsonNode> values)
             implements
                 Lesson {}
 
@@ -52,7 +53,8 @@ class LearnedMarksTest {
         var lesson = Objects.requireNonNull(teach("a", MissingNode.getInstance()).get("a"));
         asked.clear();
         LearnedMarks.add(List.of(runs),
-                List.of(new StoredLesson(lesson.fingerprint(), "march.pdf", lesson.places(), Map.of("/total", json("11.9")))),
+                List.of(new StoredLesson(lesson.fingerprint(), "march.pdf", lesson.places(),
+                        Map.of("/total", json("11.9")))),
                 texts,
                 warnings::add);
     }

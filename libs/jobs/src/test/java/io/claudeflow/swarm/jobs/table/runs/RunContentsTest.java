@@ -38,7 +38,8 @@ class RunContentsTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden");
 
     private final KubeObject task = new KubeObject(
-            Json.read(Files.readAllBytes(Path.of("../swarm-client").resolve(GOLDEN).resolve("interrupted-part-1.json"))));
+            Json.read(
+                    Files.readAllBytes(Path.of("../swarm-client").resolve(GOLDEN).resolve("interrupted-part-1.json"))));
     private final byte[] golden = Files.readAllBytes(GOLDEN.resolve("item-digests-1.txt"));
     private final String pin = StoredArchive.PINS + "/" + task.uid() + "/item-digests.1";
     private final Map<String, byte[]> stored = new ConcurrentHashMap<>();

@@ -169,7 +169,8 @@ public record SwarmClusterStatus(
         }
 
         public SwarmClusterStatus build() {
-            return new SwarmClusterStatus(phase, observedGeneration, release, replicas, selector, agents, mesh, autoscaling,
+            return new SwarmClusterStatus(phase, observedGeneration, release, replicas, selector, agents, mesh,
+                    autoscaling,
                     backups, endpoints, conditions);
         }
     }

@@ -13,9 +13,11 @@ class OutlinedSubtasksTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anOutlineTellsWhetherItsTaskHasSubtasks(boolean hasSubtasks) {
-        var task = KubernetesClients.JSON.unmarshal("""
-                {"metadata": {"name": "job"}, "spec": {"task": "echo"}, "status": {"phase": "Completed", "subtasks": [%s]}}"""
-                .formatted(hasSubtasks ? "{\"name\": \"each\"}" : ""), SwarmTask.class);
+        var task = KubernetesClients.JSON.unmarshal(
+                """
+                        {"metadata": {"name": "job"}, "spec": {"task": "echo"}, "status": {"phase": "Completed", "subtasks": [%s]}}"""
+                        .formatted(hasSubtasks ? "{\"name\": \"each\"}" : ""),
+                SwarmTask.class);
 
         var outline = TaskOutlines.reduce(TaskOutlines.reduce(task));
 
