@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.localswarm.up;
 
-import io.claudeflow.swarm.client.target.Clients;
-import io.claudeflow.swarm.client.target.DataDirectory;
-import io.claudeflow.swarm.client.target.Lifetime;
-import io.claudeflow.swarm.client.target.RunRecord;
+import io.claudeflow.swarm.client.connection.Clients;
+import io.claudeflow.swarm.client.connection.DataDirectory;
+import io.claudeflow.swarm.client.connection.Lifetime;
+import io.claudeflow.swarm.client.connection.RunRecord;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.DiskReserve;

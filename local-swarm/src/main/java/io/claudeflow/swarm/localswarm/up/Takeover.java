@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.Caller;
+import io.claudeflow.swarm.client.connection.Clients;
+import io.claudeflow.swarm.client.connection.KubeTarget;
+import io.claudeflow.swarm.client.connection.Lifetime;
+import io.claudeflow.swarm.client.connection.RunRecord;
 import io.claudeflow.swarm.client.kube.KubeApi;
-import io.claudeflow.swarm.client.target.Clients;
-import io.claudeflow.swarm.client.target.KubeTarget;
-import io.claudeflow.swarm.client.target.Lifetime;
-import io.claudeflow.swarm.client.target.RunRecord;
 import io.claudeflow.swarm.client.yaml.Manifest;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

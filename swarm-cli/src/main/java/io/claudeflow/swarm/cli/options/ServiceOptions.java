@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
+import io.claudeflow.swarm.client.connection.SwarmSelection;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.service.AutoscalerClient;
@@ -9,7 +10,6 @@ import io.claudeflow.swarm.client.service.KnowledgeClient;
 import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.client.service.NeuralClient;
 import io.claudeflow.swarm.client.service.ServiceClient;
-import io.claudeflow.swarm.client.target.SwarmSelection;
 import io.claudeflow.swarm.client.task.Clusters;
 import io.claudeflow.swarm.client.task.LedgerTask;
 import io.claudeflow.swarm.client.task.NamedTask;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.client.target;
+package io.claudeflow.swarm.client.connection;
 
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.Phrases;

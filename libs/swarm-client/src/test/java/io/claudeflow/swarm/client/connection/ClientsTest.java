@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.client.target;
+package io.claudeflow.swarm.client.connection;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.client.target;
+package io.claudeflow.swarm.client.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.client.target;
+package io.claudeflow.swarm.client.connection;
 
 import java.io.IOException;
 import java.nio.file.Files;
