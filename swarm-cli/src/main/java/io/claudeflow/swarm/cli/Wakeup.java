@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.client.connection.DataDirectory;
-import io.claudeflow.swarm.client.connection.KubeTarget;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.client.selection.KubeTarget;
 import io.claudeflow.swarm.localswarm.up.AutoStart;
 import java.util.Optional;
 import java.util.Set;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Terminal;
-import io.claudeflow.swarm.client.connection.DataDirectory;
-import io.claudeflow.swarm.client.connection.Lifetime;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.client.selection.Lifetime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.Caller;
-import io.claudeflow.swarm.client.connection.KubeTarget;
-import io.claudeflow.swarm.client.connection.Lifetime;
 import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.selection.KubeTarget;
+import io.claudeflow.swarm.client.selection.Lifetime;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.process.SearchPath;
 import io.claudeflow.swarm.local.LocalCluster;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.localswarm.up;
 
-import io.claudeflow.swarm.client.connection.Clients;
-import io.claudeflow.swarm.client.connection.DataDirectory;
-import io.claudeflow.swarm.client.connection.Lifetime;
-import io.claudeflow.swarm.client.connection.RunRecord;
+import io.claudeflow.swarm.client.selection.Clients;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.client.selection.Lifetime;
+import io.claudeflow.swarm.client.selection.RunRecord;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.DiskReserve;

@@ -2,10 +2,10 @@ package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Listener;
-import io.claudeflow.swarm.client.connection.DataDirectory;
-import io.claudeflow.swarm.client.connection.KubeTarget;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.SwarmObjects;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.client.selection.KubeTarget;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.local.DiskReserve;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.Listener;
-import io.claudeflow.swarm.client.connection.Clients;
-import io.claudeflow.swarm.client.connection.DataDirectory;
+import io.claudeflow.swarm.client.selection.Clients;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.time.Duration;

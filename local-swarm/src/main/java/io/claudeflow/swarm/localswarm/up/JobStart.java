@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.Caller;
-import io.claudeflow.swarm.client.connection.DataDirectory;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.jobs.run.LocalStart;
 import io.claudeflow.swarm.localswarm.carry.CarryOver;
 import org.jspecify.annotations.Nullable;

@@ -2,11 +2,11 @@ package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.Listener;
-import io.claudeflow.swarm.client.connection.Clients;
-import io.claudeflow.swarm.client.connection.DataDirectory;
-import io.claudeflow.swarm.client.connection.Lifetime;
-import io.claudeflow.swarm.client.connection.Processes;
-import io.claudeflow.swarm.client.connection.RunRecord;
+import io.claudeflow.swarm.client.selection.Clients;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.client.selection.Lifetime;
+import io.claudeflow.swarm.client.selection.Processes;
+import io.claudeflow.swarm.client.selection.RunRecord;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.claudeflow.swarm.localswarm.up;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.client.caller.Caller;
-import io.claudeflow.swarm.client.connection.DataDirectory;
 import io.claudeflow.swarm.client.kube.Applier;
 import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.error.ErrorCode;

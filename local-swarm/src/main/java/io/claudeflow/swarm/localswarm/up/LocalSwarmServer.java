@@ -2,9 +2,9 @@ package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.Listener;
-import io.claudeflow.swarm.client.connection.DataDirectory;
-import io.claudeflow.swarm.client.connection.KubeTarget;
 import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.client.selection.KubeTarget;
 import io.claudeflow.swarm.local.LocalCluster;
 import io.claudeflow.swarm.localswarm.board.Readiness;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.client.connection.DataDirectory;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.client.task.Interrupted;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.jobs.history.History;

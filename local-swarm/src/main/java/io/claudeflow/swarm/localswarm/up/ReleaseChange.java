@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.localswarm.up;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.claudeflow.swarm.client.connection.DataDirectory;
 import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.client.task.Clusters;
 import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.kit.release.Release;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.Listener;
-import io.claudeflow.swarm.client.connection.DataDirectory;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;

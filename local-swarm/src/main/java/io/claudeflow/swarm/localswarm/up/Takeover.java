@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.Caller;
-import io.claudeflow.swarm.client.connection.Clients;
-import io.claudeflow.swarm.client.connection.KubeTarget;
-import io.claudeflow.swarm.client.connection.Lifetime;
-import io.claudeflow.swarm.client.connection.RunRecord;
 import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.selection.Clients;
+import io.claudeflow.swarm.client.selection.KubeTarget;
+import io.claudeflow.swarm.client.selection.Lifetime;
+import io.claudeflow.swarm.client.selection.RunRecord;
 import io.claudeflow.swarm.client.yaml.Manifest;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.localswarm.up;
 
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.client.connection.DataDirectory;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.client.yaml.ManifestReader;
 import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.cluster.ClusterConfig;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.localswarm.up;
 
-import io.claudeflow.swarm.client.connection.DataDirectory;
-import io.claudeflow.swarm.client.connection.Lifetime;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.client.selection.Lifetime;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import io.claudeflow.swarm.local.kubelet.Isolation;

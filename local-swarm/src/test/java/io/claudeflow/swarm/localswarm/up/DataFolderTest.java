@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.claudeflow.swarm.client.connection.DataDirectory;
-import io.claudeflow.swarm.client.connection.Lifetime;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.client.selection.Lifetime;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.nio.file.Files;

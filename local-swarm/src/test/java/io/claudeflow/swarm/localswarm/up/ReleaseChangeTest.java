@@ -2,7 +2,7 @@ package io.claudeflow.swarm.localswarm.up;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.claudeflow.swarm.client.connection.DataDirectory;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;

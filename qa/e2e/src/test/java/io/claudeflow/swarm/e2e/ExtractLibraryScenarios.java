@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.Listener;
-import io.claudeflow.swarm.client.connection.SwarmSelection;
+import io.claudeflow.swarm.client.selection.SwarmSelection;
 import io.claudeflow.swarm.jobs.extract.ExtractJob;
 import io.claudeflow.swarm.jobs.extract.ExtractOutcome;
 import io.claudeflow.swarm.jobs.extract.ExtractRequest;

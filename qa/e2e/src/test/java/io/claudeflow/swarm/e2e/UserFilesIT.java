@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.Listener;
-import io.claudeflow.swarm.client.connection.SwarmSelection;
+import io.claudeflow.swarm.client.selection.SwarmSelection;
 import io.claudeflow.swarm.jobs.fix.FixJob;
 import io.claudeflow.swarm.jobs.fix.FixOutcome;
 import io.claudeflow.swarm.jobs.fix.FixPatch;

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.cli.job;
 
 import io.claudeflow.swarm.cli.llm.ModelArguments;
 import io.claudeflow.swarm.cli.task.submit.ModelNameOption;
-import io.claudeflow.swarm.client.connection.SwarmSelection;
+import io.claudeflow.swarm.client.selection.SwarmSelection;
 import io.claudeflow.swarm.jobs.models.WantedModel;
 import io.claudeflow.swarm.jobs.run.ModelSwarm;
 import io.claudeflow.swarm.jobs.run.SwarmSource;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.job.ModelOptions;
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.client.connection.SwarmSelection;
+import io.claudeflow.swarm.client.selection.SwarmSelection;
 import io.claudeflow.swarm.jobs.extract.ExtractJob;
 import io.claudeflow.swarm.jobs.extract.ExtractReport;
 import io.claudeflow.swarm.jobs.extract.ExtractRequest;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.client.connection.KubeTarget;
 import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.selection.KubeTarget;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

@@ -1,9 +1,9 @@
 package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.client.connection.SwarmSelection;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.selection.SwarmSelection;
 import io.claudeflow.swarm.client.service.AutoscalerClient;
 import io.claudeflow.swarm.client.service.HivemindClient;
 import io.claudeflow.swarm.client.service.KnowledgeClient;

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.cli.options;
 
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.client.connection.DataDirectory;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -5,7 +5,7 @@ import io.claudeflow.swarm.cli.terminal.Paint;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.Age;
 import io.claudeflow.swarm.client.caller.Phrases;
-import io.claudeflow.swarm.client.connection.DataDirectory;
+import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.kit.process.SearchPath;
 import io.claudeflow.swarm.localswarm.board.Board;
 import io.claudeflow.swarm.localswarm.up.LocalPrometheus;

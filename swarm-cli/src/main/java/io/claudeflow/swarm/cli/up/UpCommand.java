@@ -3,7 +3,7 @@ package io.claudeflow.swarm.cli.up;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.SwarmOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.client.connection.Lifetime;
+import io.claudeflow.swarm.client.selection.Lifetime;
 import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import io.claudeflow.swarm.local.kubelet.Isolation;
 import io.claudeflow.swarm.localswarm.up.LocalSwarm;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.cli.CapturedShell;
-import io.claudeflow.swarm.client.connection.RunRecord;
+import io.claudeflow.swarm.client.selection.RunRecord;
 import io.claudeflow.swarm.localswarm.image.ImageTable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.jobs.fix;
 
-import io.claudeflow.swarm.client.connection.KubeTarget;
+import io.claudeflow.swarm.client.selection.KubeTarget;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.jobs.patch.Distrust;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.jobs.run;
 
-import io.claudeflow.swarm.client.connection.KubeTarget;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.selection.KubeTarget;
 import io.claudeflow.swarm.client.task.FollowedJobs;
 import io.claudeflow.swarm.client.task.Tasks;
 

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.jobs.run;
 
 import io.claudeflow.swarm.client.caller.Caller;
-import io.claudeflow.swarm.client.connection.DataDirectory;
-import io.claudeflow.swarm.client.connection.SwarmSelection;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.client.selection.SwarmSelection;
 import io.claudeflow.swarm.client.task.Clusters;
 import io.claudeflow.swarm.jobs.models.ModelList;
 import io.claudeflow.swarm.jobs.models.ModelOffers;

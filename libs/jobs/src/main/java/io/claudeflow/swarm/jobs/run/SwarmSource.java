@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.jobs.run;
 
 import io.claudeflow.swarm.client.caller.Caller;
-import io.claudeflow.swarm.client.connection.SwarmSelection;
+import io.claudeflow.swarm.client.selection.SwarmSelection;
 import java.util.List;
 
 /** Gives a job its swarm. The command's source also starts a local swarm, and connects the models that the user has named. */

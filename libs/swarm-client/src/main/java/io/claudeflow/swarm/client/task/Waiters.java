@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.client.task;
 
-import io.claudeflow.swarm.client.connection.Processes;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.selection.Processes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

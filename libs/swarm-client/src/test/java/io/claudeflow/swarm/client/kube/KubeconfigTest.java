@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.Listener;
-import io.claudeflow.swarm.client.connection.KubeTarget;
+import io.claudeflow.swarm.client.selection.KubeTarget;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -62,10 +62,10 @@ class ModelReportTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             any words                               | true  | BudgetSpent
-            the swarm's budget of 5 tokens is spent | false | BudgetSpent
+            the swarm's budget of 5 tokens is spent | false | Invalid
             any words                               | false | Invalid
             """)
-    void aSpentBudgetIsKnownByItsFlagOrByTheReleasedSentence(String problem, boolean spent, String reason) {
+    void aSpentBudgetIsKnownByItsFlagAndNotByItsWording(String problem, boolean spent, String reason) {
         var cluster = YAML.unmarshal(
                 "metadata: {name: c}\nspec: {agentTemplate: {llm: {endpoint: 'http://llm', model: m}}}",
                 SwarmCluster.class);

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.client.connection;
+package io.claudeflow.swarm.client.selection;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.client.connection;
+package io.claudeflow.swarm.client.selection;
 
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;

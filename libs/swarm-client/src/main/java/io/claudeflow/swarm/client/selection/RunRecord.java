@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.client.connection;
+package io.claudeflow.swarm.client.selection;
 
 import io.claudeflow.swarm.kit.process.ProcessRecord;
 import java.io.IOException;

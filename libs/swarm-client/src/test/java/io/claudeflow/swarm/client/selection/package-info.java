@@ -1,5 +1,5 @@
 /** Tests of the package of the same name. */
 @NullMarked
-package io.claudeflow.swarm.client.connection;
+package io.claudeflow.swarm.client.selection;
 
 import org.jspecify.annotations.NullMarked;
