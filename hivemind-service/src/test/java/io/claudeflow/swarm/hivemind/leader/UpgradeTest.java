@@ -60,6 +60,20 @@ class UpgradeTest extends TestLeader {
     }
 
     @Test
+    void anAgentThatHasComeBackKeepsItsStepWhileTheReplicasAreStillSlow() {
+        restartWhileAStepRuns();
+        register("process",
+                io.claudeflow.swarm.mesh.agent.v1.Step.newBuilder().setTaskUid("t").setAttempt(1).setEpoch(1).build());
+        commit();
+
+        pass(Duration.ofSeconds(40));
+        assertNotNull(step("t").holder());
+
+        pass(Duration.ofSeconds(6));
+        assertNull(step("t").holder());
+    }
+
+    @Test
     void aJobWithAnAgentOfAnotherReleaseIsRefused() {
         var spec = Samples.SPEC.toBuilder().place(StepPlace.JOB).build();
         leader.applied(apply(Samples.submit("t", TaskOrigin.KUBERNETES, spec)));

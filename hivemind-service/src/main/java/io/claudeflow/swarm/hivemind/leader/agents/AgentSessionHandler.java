@@ -140,6 +140,9 @@ public final class AgentSessionHandler {
                 .addKeyValue("replica", session.id.replica())
                 .addKeyValue("running", register.getRunningCount())
                 .log("agent registered");
+        if (register.getRunningCount() > 0) {
+            sessions.returnedWithSteps(agent.uid(), now);
+        }
         return true;
     }
 

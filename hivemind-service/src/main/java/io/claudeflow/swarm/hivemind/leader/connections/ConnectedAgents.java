@@ -6,6 +6,7 @@ import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,7 @@ public final class ConnectedAgents {
     private final Map<SessionId, AgentSession> byId = new HashMap<>();
     private final Map<String, AgentSession> byAgent = new HashMap<>();
     private final Map<String, Long> heard = new HashMap<>();
+    private final Set<String> returned = new HashSet<>();
     /** Agents that were not heard yet count as heard at the start of the term, so that none is lost within one lease of an election. */
     private final long began;
     private final long reconnectDeadline;
@@ -82,13 +84,24 @@ public final class ConnectedAgents {
         return now - heard.getOrDefault(agentUid, began);
     }
 
-    /** Whether the agent was not heard in this term, and may still be looking for the replicas after their restart. */
+    /** Notes that an agent has connected while it runs steps. */
+    public void returnedWithSteps(String agentUid, long now) {
+        if (now < reconnectDeadline) {
+            returned.add(agentUid);
+        }
+    }
+
+    /**
+     * Whether the agent may still be looking for the replicas after their restart. Replicas that have just started answer slowly, so an agent that has
+     * come back with its steps may have to connect several times.
+     */
     public boolean mayStillReconnect(String agentUid, long now) {
-        return now < reconnectDeadline && !heard.containsKey(agentUid);
+        return now < reconnectDeadline && (!heard.containsKey(agentUid) || returned.contains(agentUid));
     }
 
     public void forget(String agentUid) {
         heard.remove(agentUid);
+        returned.remove(agentUid);
     }
 
     public List<AgentSession> connected() {

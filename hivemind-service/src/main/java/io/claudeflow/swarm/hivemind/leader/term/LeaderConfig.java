@@ -9,7 +9,7 @@ import java.time.Duration;
  *
  * @param cluster the SwarmCluster's name
  * @param lease   of each agent
- * @param reconnectTime how long after this replica's start an agent that it has not heard yet keeps its steps
+ * @param reconnectTime how long after this replica's start an agent from before that start keeps its steps
  */
 public record LeaderConfig(String clusterUid, String cluster, int ordinal, AgentLease lease, PodHeap heap,
         TemplateCapabilities capabilities, Duration reconnectTime) {
