@@ -64,7 +64,13 @@ final class Cli {
         if (help != null) {
             return help;
         }
-        var typed = parsed.asCommandLineList().getLast().getParseResult();
+        var line = parsed.asCommandLineList().getLast();
+        if (!line.getSubcommands().isEmpty()) {
+            // The arguments name only a group of commands.
+            line.usage(line.getOut());
+            return ExitCode.USAGE;
+        }
+        var typed = line.getParseResult();
         IntSupplier command = () -> {
             try {
                 Wakeup.before(typed, context);

@@ -1,30 +1,23 @@
 package io.claudeflow.swarm.cli;
 
-import io.claudeflow.swarm.client.caller.ExitCode;
-import java.util.concurrent.Callable;
+import java.util.List;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
-/** A command that only has subcommands. Without one it prints its help. */
-@Command
-class CommandGroup implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+/** Assembles a command that only has subcommands. */
+final class CommandGroup {
+    private CommandGroup() {}
 
-    static CommandLine of(String description, Object... commands) {
-        var group = new CommandLine(new CommandGroup());
-        group.getCommandSpec().usageMessage().description(description);
-        for (var command : commands) {
+    /**
+     * @param methods an object whose annotated methods are the small commands
+     * @param order the names of all commands in the order of the help, because picocli sorts methods by their names
+     * @param others the commands that have a class of their own
+     */
+    static CommandLine of(Object methods, List<String> order, Object... others) {
+        var group = new CommandLine(methods);
+        for (var command : others) {
             group.addSubcommand(command);
         }
+        order.forEach(name -> group.addSubcommand(name, group.getCommandSpec().removeSubcommand(name)));
         return group;
-    }
-
-    @Override
-    public Integer call() {
-        spec.commandLine().usage(spec.commandLine().getOut());
-        return ExitCode.USAGE;
     }
 }

@@ -2,21 +2,11 @@ package io.claudeflow.swarm.cli;
 
 import io.claudeflow.swarm.cli.access.EndpointCommand;
 import io.claudeflow.swarm.cli.access.TokenCommand;
-import io.claudeflow.swarm.cli.autoscale.AutoscaleExplainCommand;
-import io.claudeflow.swarm.cli.autoscale.AutoscaleSimulateCommand;
-import io.claudeflow.swarm.cli.autoscale.AutoscaleTraceCommand;
-import io.claudeflow.swarm.cli.backup.BackupCreateCommand;
-import io.claudeflow.swarm.cli.backup.BackupDeleteCommand;
-import io.claudeflow.swarm.cli.backup.BackupListCommand;
+import io.claudeflow.swarm.cli.autoscale.AutoscaleCommands;
+import io.claudeflow.swarm.cli.backup.BackupCommands;
 import io.claudeflow.swarm.cli.console.ConsoleCommand;
 import io.claudeflow.swarm.cli.console.ProxyCommand;
-import io.claudeflow.swarm.cli.decision.DecisionExplainCommand;
-import io.claudeflow.swarm.cli.decision.DecisionListCommand;
-import io.claudeflow.swarm.cli.decision.DecisionProposeCommand;
-import io.claudeflow.swarm.cli.decision.DecisionRecountCommand;
-import io.claudeflow.swarm.cli.decision.DecisionShowCommand;
-import io.claudeflow.swarm.cli.decision.DecisionVoteCommand;
-import io.claudeflow.swarm.cli.decision.DecisionWatchCommand;
+import io.claudeflow.swarm.cli.decision.DecisionCommands;
 import io.claudeflow.swarm.cli.graph.TaskGraphCommand;
 import io.claudeflow.swarm.cli.graph.TopologyCommand;
 import io.claudeflow.swarm.cli.job.ExtractCommand;
@@ -25,37 +15,18 @@ import io.claudeflow.swarm.cli.job.FixCommand;
 import io.claudeflow.swarm.cli.job.FixHelp;
 import io.claudeflow.swarm.cli.job.TaskRetryCommand;
 import io.claudeflow.swarm.cli.job.TaskWaitCommand;
-import io.claudeflow.swarm.cli.knowledge.KnowledgeAddCommand;
+import io.claudeflow.swarm.cli.knowledge.KnowledgeCommands;
 import io.claudeflow.swarm.cli.knowledge.KnowledgeCorrectionsCommand;
-import io.claudeflow.swarm.cli.knowledge.KnowledgeReviewCommand;
-import io.claudeflow.swarm.cli.knowledge.KnowledgeSearchCommand;
-import io.claudeflow.swarm.cli.knowledge.KnowledgeShowCommand;
-import io.claudeflow.swarm.cli.knowledge.KnowledgeVoteCommand;
-import io.claudeflow.swarm.cli.llm.LlmCheckCommand;
-import io.claudeflow.swarm.cli.llm.LlmRemoveCommand;
+import io.claudeflow.swarm.cli.llm.LlmCommands;
 import io.claudeflow.swarm.cli.llm.LlmUseCommand;
 import io.claudeflow.swarm.cli.llm.UsageCommand;
 import io.claudeflow.swarm.cli.logs.LogsCommand;
-import io.claudeflow.swarm.cli.logs.TaskLogsCommand;
 import io.claudeflow.swarm.cli.mcp.McpCommand;
-import io.claudeflow.swarm.cli.memory.MemoryDeleteCommand;
-import io.claudeflow.swarm.cli.memory.MemoryGetCommand;
-import io.claudeflow.swarm.cli.memory.MemoryListCommand;
-import io.claudeflow.swarm.cli.memory.MemoryPutCommand;
-import io.claudeflow.swarm.cli.memory.MemorySearchCommand;
+import io.claudeflow.swarm.cli.memory.MemoryCommands;
 import io.claudeflow.swarm.cli.memory.MemoryWatchCommand;
-import io.claudeflow.swarm.cli.model.ModelAnomaliesCommand;
-import io.claudeflow.swarm.cli.model.ModelDeleteCommand;
-import io.claudeflow.swarm.cli.model.ModelForecastCommand;
-import io.claudeflow.swarm.cli.model.ModelInferCommand;
-import io.claudeflow.swarm.cli.model.ModelListCommand;
-import io.claudeflow.swarm.cli.model.ModelPushCommand;
-import io.claudeflow.swarm.cli.model.ModelRollbackCommand;
-import io.claudeflow.swarm.cli.model.ModelRoundsCommand;
-import io.claudeflow.swarm.cli.model.ModelShowCommand;
+import io.claudeflow.swarm.cli.model.ModelCommands;
 import io.claudeflow.swarm.cli.model.ModelTrainCommand;
-import io.claudeflow.swarm.cli.monitoring.MonitoringDashboardsCommand;
-import io.claudeflow.swarm.cli.monitoring.MonitoringRulesCommand;
+import io.claudeflow.swarm.cli.monitoring.MonitoringCommands;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.resource.ApplyCommand;
 import io.claudeflow.swarm.cli.resource.DeleteCommand;
@@ -64,16 +35,9 @@ import io.claudeflow.swarm.cli.resource.GetCommand;
 import io.claudeflow.swarm.cli.resource.ScaleCommand;
 import io.claudeflow.swarm.cli.status.EventsCommand;
 import io.claudeflow.swarm.cli.status.StatusCommand;
-import io.claudeflow.swarm.cli.task.TaskCancelCommand;
+import io.claudeflow.swarm.cli.task.TaskCommands;
 import io.claudeflow.swarm.cli.task.TaskDeleteCommand;
-import io.claudeflow.swarm.cli.task.TaskKeepCommand;
 import io.claudeflow.swarm.cli.task.TaskListCommand;
-import io.claudeflow.swarm.cli.task.chat.TaskApprovalCommand;
-import io.claudeflow.swarm.cli.task.chat.TaskChatCommand;
-import io.claudeflow.swarm.cli.task.input.TaskBorrowCommand;
-import io.claudeflow.swarm.cli.task.patch.TaskDiffCommand;
-import io.claudeflow.swarm.cli.task.result.TaskDownloadCommand;
-import io.claudeflow.swarm.cli.task.submit.TaskContinueCommand;
 import io.claudeflow.swarm.cli.task.submit.TaskSubmitCommand;
 import io.claudeflow.swarm.cli.task.table.TaskCorrectCommand;
 import io.claudeflow.swarm.cli.task.table.TaskItemsCommand;
@@ -81,6 +45,7 @@ import io.claudeflow.swarm.cli.up.AotTrainingCommand;
 import io.claudeflow.swarm.cli.up.DownCommand;
 import io.claudeflow.swarm.cli.up.UpCommand;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -97,7 +62,7 @@ import picocli.CommandLine.Option;
         "3:no API server answers (usually: no local swarm is running)", "4:not found",
         "5:timed out", "124:a task that was waited for ran into its timeout",
         "130:interrupted by Ctrl-C"})
-final class SwarmCommand extends CommandGroup {
+final class SwarmCommand {
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
     private boolean help;
     /** Factories of the commands by name, in the order of the help page. */
@@ -105,29 +70,25 @@ final class SwarmCommand extends CommandGroup {
         var commands = new LinkedHashMap<String, Supplier<Object>>();
         commands.put("fix", () -> FixHelp.of(new FixCommand(context)));
         commands.put("extract", () -> ExtractHelp.of(new ExtractCommand(context)));
-        commands.put("task", () -> CommandGroup.of(
-                "Submit, list, follow, correct, retry, draw, approve, cancel, keep and delete tasks, and download their files.",
+        commands.put("task", () -> CommandGroup.of(new TaskCommands(context),
+                List.of("submit", "wait", "list", "items", "correct", "logs", "retry", "continue", "diff",
+                        "download", "borrow", "graph", "chat", "approve", "reject", "cancel", "keep", "delete"),
                 SubmitHelp.of(new TaskSubmitCommand(context)), new TaskWaitCommand(context),
-                new TaskListCommand(context),
-                new TaskItemsCommand(context), new TaskCorrectCommand(context),
-                new TaskLogsCommand(context), new TaskRetryCommand(context).withHelp(),
-                new TaskContinueCommand(context), new TaskDiffCommand(context), new TaskDownloadCommand(context),
-                new TaskBorrowCommand(context), new TaskGraphCommand(context), new TaskChatCommand(context),
-                new TaskApprovalCommand.Approve(context), new TaskApprovalCommand.Reject(context),
-                new TaskCancelCommand(context), new TaskKeepCommand(context), new TaskDeleteCommand(context)));
+                new TaskListCommand(context), new TaskItemsCommand(context), new TaskCorrectCommand(context),
+                new TaskRetryCommand(context).withHelp(), new TaskGraphCommand(context),
+                new TaskDeleteCommand(context)));
         commands.put("up", () -> new UpCommand(context));
         commands.put("down", () -> new DownCommand(context));
-        commands.put("llm", () -> CommandGroup.of("Connect language models to a swarm, and check them.",
-                new LlmUseCommand(context), new LlmCheckCommand(context), new LlmRemoveCommand(context)));
+        commands.put("llm", () -> CommandGroup.of(new LlmCommands(context),
+                List.of("use", "check", "remove"),
+                new LlmUseCommand(context)));
         commands.put("apply", () -> new ApplyCommand(context));
         commands.put("delete", () -> new DeleteCommand(context));
         commands.put("scale", () -> new ScaleCommand(context));
-        commands.put("autoscale",
-                () -> CommandGroup.of("Explain the autoscaler's decisions, and try a policy on a trace.",
-                        new AutoscaleExplainCommand(context), new AutoscaleTraceCommand(context),
-                        new AutoscaleSimulateCommand(context)));
-        commands.put("backup", () -> CommandGroup.of("Create, list and delete the backups of a swarm.",
-                new BackupCreateCommand(context), new BackupListCommand(context), new BackupDeleteCommand(context)));
+        commands.put("autoscale", () -> CommandGroup.of(new AutoscaleCommands(context),
+                List.of("explain", "trace", "simulate")));
+        commands.put("backup", () -> CommandGroup.of(new BackupCommands(context),
+                List.of("create", "list", "delete")));
         commands.put("status", () -> new StatusCommand(context));
         commands.put("console", () -> new ConsoleCommand(context));
         commands.put("usage", () -> new UsageCommand(context));
@@ -136,30 +97,20 @@ final class SwarmCommand extends CommandGroup {
         commands.put("logs", () -> new LogsCommand(context));
         commands.put("events", () -> new EventsCommand(context));
         commands.put("topology", () -> new TopologyCommand(context));
-        commands.put("monitoring",
-                () -> CommandGroup.of("Print alert rules and dashboards for your own Prometheus and Grafana.",
-                        new MonitoringRulesCommand(context), new MonitoringDashboardsCommand(context)));
-        commands.put("decision",
-                () -> CommandGroup.of("Put questions to a vote of the agents, and inspect the votes and outcomes.",
-                        new DecisionProposeCommand(context), new DecisionVoteCommand(context),
-                        new DecisionListCommand(context), new DecisionShowCommand(context),
-                        new DecisionWatchCommand(context), new DecisionExplainCommand(context),
-                        new DecisionRecountCommand(context)));
-        commands.put("memory", () -> CommandGroup.of("Read and write the shared memory of a swarm.",
-                new MemoryGetCommand(context), new MemoryPutCommand(context), new MemoryListCommand(context),
-                new MemorySearchCommand(context), new MemoryWatchCommand(context), new MemoryDeleteCommand(context)));
-        commands.put("knowledge",
-                () -> CommandGroup.of(
-                        "Read and review the findings that the agents of a swarm have shared, and your corrections of tables.",
-                        new KnowledgeAddCommand(context), new KnowledgeSearchCommand(context),
-                        new KnowledgeShowCommand(context), new KnowledgeReviewCommand.Confirm(context),
-                        new KnowledgeReviewCommand.Dispute(context), new KnowledgeReviewCommand.Retract(context),
-                        new KnowledgeVoteCommand(context), new KnowledgeCorrectionsCommand(context)));
-        commands.put("model", () -> CommandGroup.of("List, push, run, train and roll back the models of a swarm.",
-                new ModelListCommand(context), new ModelShowCommand(context), new ModelPushCommand(context),
-                new ModelInferCommand(context), new ModelForecastCommand(context), new ModelAnomaliesCommand(context),
-                new ModelTrainCommand(context), new ModelRoundsCommand(context), new ModelRollbackCommand(context),
-                new ModelDeleteCommand(context)));
+        commands.put("monitoring", () -> CommandGroup.of(new MonitoringCommands(context),
+                List.of("rules", "dashboards")));
+        commands.put("decision", () -> CommandGroup.of(new DecisionCommands(context),
+                List.of("propose", "vote", "list", "show", "watch", "explain", "recount")));
+        commands.put("memory", () -> CommandGroup.of(new MemoryCommands(context),
+                List.of("get", "put", "list", "search", "watch", "delete"),
+                new MemoryWatchCommand(context)));
+        commands.put("knowledge", () -> CommandGroup.of(new KnowledgeCommands(context),
+                List.of("add", "search", "show", "confirm", "dispute", "retract", "vote", "corrections"),
+                new KnowledgeCorrectionsCommand(context)));
+        commands.put("model", () -> CommandGroup.of(new ModelCommands(context),
+                List.of("list", "show", "push", "infer", "forecast", "anomalies", "train", "rounds", "rollback",
+                        "delete"),
+                new ModelTrainCommand(context)));
         commands.put("mcp", () -> new McpCommand(context));
         commands.put("proxy", () -> new ProxyCommand(context));
         commands.put("token", () -> new TokenCommand(context));

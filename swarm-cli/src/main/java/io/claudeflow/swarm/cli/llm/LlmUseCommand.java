@@ -80,7 +80,7 @@ public final class LlmUseCommand implements Callable<Integer> {
             var names = new ModelConnection(context, dialect, contextTokens, headers).write(api, cluster, wanted,
                     !keepDefault);
             var rollout = new ModelRollout(api, cluster.namespace(), cluster.name());
-            return LlmCheckCommand.check(api, rollout.await(timeout, context.terminal()), null, names, context);
+            return new LlmCommands(context).checkModels(api, rollout.await(timeout, context.terminal()), null, names);
         }
     }
 }

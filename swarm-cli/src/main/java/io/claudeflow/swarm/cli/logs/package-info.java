@@ -1,4 +1,4 @@
-/** The commands that print the logs of pods and the output of tasks. */
+/** {@code swarm logs}: prints the logs of pods and the output of tasks. */
 @NullMarked
 package io.claudeflow.swarm.cli.logs;
 

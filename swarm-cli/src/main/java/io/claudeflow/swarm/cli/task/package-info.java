@@ -1,4 +1,4 @@
-/** {@code swarm task}, and its commands that list, cancel, retry and delete tasks. Each subpackage has another thing that users do with a task. */
+/** {@code swarm task}. The subpackages have its larger commands, and the options and printers of its commands. */
 @NullMarked
 package io.claudeflow.swarm.cli.task;
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Prints conversations, and on later calls only their new entries. */
-final class ChatPrinter {
+public final class ChatPrinter {
     /** Characters with which the text of a model or a tool could move the cursor or reorder a line. */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\n\\t]]");
 

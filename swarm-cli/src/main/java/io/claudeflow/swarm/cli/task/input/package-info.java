@@ -1,4 +1,4 @@
-/** The options for the inputs of a task, and {@code swarm task borrow}. */
+/** The options for the inputs of a task. */
 @NullMarked
 package io.claudeflow.swarm.cli.task.input;
 

@@ -1,4 +1,4 @@
-/** Prints the result of a task, and downloads its artifacts. */
+/** Prints the result of a task. */
 @NullMarked
 package io.claudeflow.swarm.cli.task.result;
 

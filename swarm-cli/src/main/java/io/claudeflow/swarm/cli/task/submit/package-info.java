@@ -1,4 +1,4 @@
-/** {@code swarm task submit} and {@code swarm task continue}, which make a new task. */
+/** {@code swarm task submit}, and the options that the jobs share with that command. */
 @NullMarked
 package io.claudeflow.swarm.cli.task.submit;
 

@@ -2,22 +2,16 @@ package io.claudeflow.swarm.cli.task.chat;
 
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
-import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code swarm task approve} and {@code swarm task reject}. */
-public abstract sealed class TaskApprovalCommand implements Callable<Integer> {
-    private final CommandContext context;
-    private final boolean approves;
-
+/** The arguments of {@code swarm task approve} and {@code swarm task reject}. */
+public final class ApprovalOptions {
     @Mixin
     private ServiceOptions where = new ServiceOptions();
 
@@ -30,27 +24,8 @@ public abstract sealed class TaskApprovalCommand implements Callable<Integer> {
     @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "The reason. If the call is rejected, the model receives this text.")
     private String reason = "";
 
-    private TaskApprovalCommand(CommandContext context, boolean approves) {
-        this.context = context;
-        this.approves = approves;
-    }
-
-    @Command(name = "approve", description = "Approve a tool call that is waiting for approval. It runs with exactly the requested arguments.")
-    public static final class Approve extends TaskApprovalCommand {
-        public Approve(CommandContext context) {
-            super(context, true);
-        }
-    }
-
-    @Command(name = "reject", description = "Reject a tool call that is waiting for approval. The conversation continues without it.")
-    public static final class Reject extends TaskApprovalCommand {
-        public Reject(CommandContext context) {
-            super(context, false);
-        }
-    }
-
-    @Override
-    public Integer call() throws InterruptedException {
+    /** Approves or rejects the call that the arguments name. */
+    public void decide(CommandContext context, boolean approves) throws InterruptedException {
         try (var api = where.api(context); var task = where.task(api, name)) {
             var calls = task.approvals()
                     .stream()
@@ -67,7 +42,6 @@ public abstract sealed class TaskApprovalCommand implements Callable<Integer> {
             context.terminal()
                     .line((approves ? "approved " : "rejected ")
                             + calls.stream().map(ChatPrinter::call).findFirst().orElse(chosen));
-            return ExitCode.OK;
         }
     }
 }
