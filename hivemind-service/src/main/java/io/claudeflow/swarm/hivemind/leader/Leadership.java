@@ -121,9 +121,9 @@ final class Leadership implements AgentSessions, ClientSessions, Role {
         var callers = new CallerAuthenticator(view, needs.verifier());
         decisions = new DecisionService(view, log, callers, dispatch::positions, meters, admission, now);
         candidates = new CandidateAnswers(view, log, decisions, needs.answers());
-        polls = new BallotTasks(view, submissions, needs.answers());
-        judges = new ModelJudges(view, log, submissions, needs.answers());
-        var voters = new AwaitedVoters(view, log, stepsByAgent);
+        var voters = new AwaitedVoters(view, log, stepsByAgent, uid -> sessions.mayStillReconnect(uid, now()));
+        polls = new BallotTasks(view, submissions, needs.answers(), voters);
+        judges = new ModelJudges(view, log, submissions, needs.answers(), voters);
         messages = new AgentMessageRouter(config.cluster(), view, sessions, dispatch::positions, meters, callers,
                 needs.millis());
         agentSessions = new AgentSessionHandler(config, view, log, transport, needs.verifier(), sessions, stepsByAgent,

@@ -128,7 +128,7 @@ public final class AgentSessionHandler {
             refuse(before, SUPERSEDED, "a newer session of the same pod took over");
         }
         sessions.heard(agent.uid(), now);
-        voters.registered(agent);
+        voters.registered(agent, session.otherRelease);
         transport.send(session.id, AgentFrames.welcome(agent.uid(), agent.name(),
                 agent.declaration().slots(), config));
         var drain = view.drain();
@@ -294,6 +294,7 @@ public final class AgentSessionHandler {
                 lose(agent.uid(), now);
             }
         }
+        voters.extendVotes();
     }
 
     private void lose(String agentUid, long now) {

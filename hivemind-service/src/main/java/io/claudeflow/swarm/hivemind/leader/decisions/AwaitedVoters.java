@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,33 +25,48 @@ import org.jspecify.annotations.Nullable;
  * lost. When its pod is gone, such an agent is not removed but declared with a pod that does not exist: its token is refused and its steps
  * run elsewhere, as after any replacement. Only the leader's choice of commands differs, and
  * the next leader finds the waiting agents in the ledger.
+ *
+ * <p>At an upgrade, every agent gets a new pod. An agent of another release is awaited even if it owes no ballot, because a vote that names it may
+ * be on its way into the ledger.
  */
 public final class AwaitedVoters {
     /** How long a voter may be silent while it has no pod, or its pod has not connected to this leader yet. */
     public static final long MAX_SILENCE_MILLIS = 120_000;
     /** How long a voter may be absent for any reason under the first edition of the rules, which does not wait for a lost voter even if it decides nothing. */
     public static final long FIRST_EDITION_MAX_SILENCE_MILLIS = 900_000;
+    /** The further time for a vote that needs an agent of another release. The operator leaves such an agent an hour to finish its steps. */
+    private static final long UPGRADE_EXTENSION_MILLIS = 7_200_000;
+    /** How long before its deadline a vote is extended, because the extension has to be in the log before the deadline. */
+    private static final long EXTENSION_LEAD_MILLIS = 5_000;
     private static final String NO_POD = "none/";
 
     private final LedgerView view;
     private final TermProposer log;
     private final StepsByAgent stepsByAgent;
+    private final Predicate<String> mayStillReconnect;
+    /** The agents whose latest registration in this term was of another release. */
+    private final Set<String> ofOtherRelease = new HashSet<>();
     /** By agent, the pod that has registered in this term. */
     private final Map<String, String> registered = new HashMap<>();
     /** By agent, the pod of a declaration that is in the log but not in the view yet. */
     private final Map<String, String> proposed = new HashMap<>();
     private final Set<String> removing = new HashSet<>();
+    /** The decisions whose extension is being written. */
+    private final Set<String> extending = new HashSet<>();
     /** By agent, the open decisions that lack its ballot, as of the sequence number {@link #owedAt}. */
     private final Map<String, List<Decision>> owed = new HashMap<>();
     private long owedAt = -1;
 
-    public AwaitedVoters(LedgerView view, TermProposer log, StepsByAgent stepsByAgent) {
+    /** @param mayStillReconnect whether the agent with that UID may still be looking for the replicas after their restart */
+    public AwaitedVoters(LedgerView view, TermProposer log, StepsByAgent stepsByAgent,
+            Predicate<String> mayStillReconnect) {
         this.view = view;
         this.log = log;
         this.stepsByAgent = stepsByAgent;
+        this.mayStillReconnect = mayStillReconnect;
     }
 
-    /** Whether the agent is in the ledger only because its ballot is awaited. */
+    /** Whether the agent is in the ledger only because its next pod is awaited. */
     public static boolean podless(Agent agent) {
         return agent.declaration().podUid().startsWith(NO_POD);
     }
@@ -77,7 +93,8 @@ public final class AwaitedVoters {
         for (var pod : podUids) {
             var agent = view.agentOfPod(pod);
             // If its next pod is on its way into the ledger already, a removal changes nothing, but a declaration would replace that pod.
-            if (agent != null && proposed.getOrDefault(agent.uid(), pod).equals(pod) && !ballotsOwed(agent).isEmpty()) {
+            if (agent != null && proposed.getOrDefault(agent.uid(), pod).equals(pod)
+                    && (mayBeOfOtherRelease(agent.uid()) || !ballotsOwed(agent).isEmpty())) {
                 waiting.add(withoutPod(agent));
             } else {
                 others.add(pod);
@@ -89,12 +106,46 @@ public final class AwaitedVoters {
                 : log.submit(new LedgerCommand.DeclareAgents(waiting, null)).compose(_ -> log.submit(removal));
     }
 
-    public void registered(Agent agent) {
+    public void registered(Agent agent, boolean otherRelease) {
         registered.put(agent.uid(), agent.declaration().podUid());
+        if (otherRelease) {
+            ofOtherRelease.add(agent.uid());
+        } else {
+            ofOtherRelease.remove(agent.uid());
+        }
     }
 
     public void gone(String agentUid) {
         registered.remove(agentUid);
+        ofOtherRelease.remove(agentUid);
+    }
+
+    /** Whether the agent may need a new pod before it gets a step. An agent's release is unknown until it has connected after the replicas' restart. */
+    boolean mayBeOfOtherRelease(String agentUid) {
+        var agent = view.agent(agentUid);
+        return agent != null && agent.declaration().job() == null && (ofOtherRelease.contains(agentUid)
+                || !registered.containsKey(agentUid) && mayStillReconnect.test(agentUid));
+    }
+
+    /** Extends the votes that are about to end without a ballot, because an agent of another release does not get the step that would cast it. */
+    public void extendVotes() {
+        for (var agentUid : ofOtherRelease) {
+            var agent = view.agent(agentUid);
+            for (var decision : agent == null ? List.<Decision>of() : ballotsOwed(agent)) {
+                if (needsExtension(decision) && extending.add(decision.id())) {
+                    log.submit(new LedgerCommand.ActOnDecision(decision.id(), LedgerCommand.ActOnDecision.Act.EXTEND,
+                            "", UPGRADE_EXTENSION_MILLIS)).onComplete(_ -> extending.remove(decision.id()));
+                }
+            }
+        }
+    }
+
+    /** With revote, a round lasts until its deadline, so an extension would delay the result even if the ballot came at once. */
+    private boolean needsExtension(Decision decision) {
+        boolean stepsVote = !decision.about().task().isEmpty()
+                || decision.rules().settings().fields().containsKey(BallotTasks.SCRIPT);
+        return stepsVote && !decision.rules().revote() && decision.state() == Decision.State.OPEN
+                && !decision.round().extended() && decision.round().deadline() - log.now() <= EXTENSION_LEAD_MILLIS;
     }
 
     /** Whether an agent without steps that has been silent for so many milliseconds is still waited for, though its lease has ended. */
@@ -103,8 +154,9 @@ public final class AwaitedVoters {
         if (decisions.stream().anyMatch(decision -> !decision.rules().secondEdition())) {
             return silence < FIRST_EDITION_MAX_SILENCE_MILLIS;
         }
-        return !decisions.isEmpty() && silence < MAX_SILENCE_MILLIS
-                && !agent.declaration().podUid().equals(registered.get(agent.uid()));
+        boolean betweenPods = !agent.declaration().podUid().equals(registered.get(agent.uid()));
+        return silence < MAX_SILENCE_MILLIS
+                && (mayBeOfOtherRelease(agent.uid()) || betweenPods && !decisions.isEmpty());
     }
 
     /** Removes an agent without a pod once it is no longer waited for. */

@@ -53,6 +53,7 @@ public final class BallotTasks {
     private final LedgerView view;
     private final TaskSubmissions submissions;
     private final AnswerFormat answers;
+    private final AwaitedVoters voters;
     /** Decisions for which a task could not be submitted; tried again. */
     private final Set<String> again = new LinkedHashSet<>();
     /** By decision, while nobody is to be asked. That lasts at least as long as this voter may answer, so its ballots need no search. */
@@ -67,10 +68,11 @@ public final class BallotTasks {
         }
     }
 
-    public BallotTasks(LedgerView view, TaskSubmissions submissions, AnswerFormat answers) {
+    public BallotTasks(LedgerView view, TaskSubmissions submissions, AnswerFormat answers, AwaitedVoters voters) {
         this.view = view;
         this.submissions = submissions;
         this.answers = answers;
+        this.voters = voters;
     }
 
     /** Continues the polls that the previous leader began. */
@@ -91,7 +93,12 @@ public final class BallotTasks {
             return;
         }
         awaited.remove(decision.id());
-        var wave = PollOrder.next(decision, voter -> asked(uid(decision, voter)),
+        // A task for an agent of another release would time out in the queue, so others are asked until that agent has its new pod.
+        if (decision.electorate().stream().anyMatch(voter -> voters.mayBeOfOtherRelease(voter.agentUid()))) {
+            again.add(decision.id());
+        }
+        var wave = PollOrder.next(decision,
+                voter -> asked(uid(decision, voter)) || voters.mayBeOfOtherRelease(voter.agentUid()),
                 voter -> working(uid(decision, voter)));
         if (wave.isEmpty()) {
             decision.electorate()

@@ -37,16 +37,19 @@ public final class ModelJudges {
     private final TermProposer log;
     private final TaskSubmissions submissions;
     private final AnswerFormat answers;
+    private final AwaitedVoters voters;
     private final Set<String> open = new LinkedHashSet<>();
     /** The UIDs of the judges whose task or ballot is being written. */
     private final Set<String> writing = new HashSet<>();
     private long nextPoll = Long.MIN_VALUE;
 
-    public ModelJudges(LedgerView view, TermProposer log, TaskSubmissions submissions, AnswerFormat answers) {
+    public ModelJudges(LedgerView view, TermProposer log, TaskSubmissions submissions, AnswerFormat answers,
+            AwaitedVoters voters) {
         this.view = view;
         this.log = log;
         this.submissions = submissions;
         this.answers = answers;
+        this.voters = voters;
     }
 
     static boolean appliesTo(Decision decision) {
@@ -123,6 +126,10 @@ public final class ModelJudges {
         }
         if (shown.size() == 1) {
             return cast(decision, voter, jury.choiceWithoutRival(voter), "there is only one answer of the others");
+        }
+        if (voters.mayBeOfOtherRelease(voter.agentUid())) {
+            // The judge's deadline would pass while it waits for the agent's new pod. The next poll tries again.
+            return Future.succeededFuture();
         }
         var spec = JudgePrompt.of(task.spec(), texts(jury, shown), voter.name(), decision.rules().deadline());
         return submissions.submit(submissions.about(uid, "judge", "ballots", spec, task.about().traceparent(), ""),
