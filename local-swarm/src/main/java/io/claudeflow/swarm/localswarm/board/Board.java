@@ -53,11 +53,11 @@ public final class Board {
     }
 
     synchronized void put(Part part, KubeObject object) {
-        of(part).put(BoardRow.place(object), object);
+        of(part).put(object.qualifiedName(), object);
     }
 
     synchronized void remove(Part part, KubeObject object) {
-        of(part).remove(BoardRow.place(object));
+        of(part).remove(object.qualifiedName());
     }
 
     private Map<String, KubeObject> of(Part part) {
@@ -130,11 +130,6 @@ public final class Board {
     private boolean startedInThisRun(KubeObject pod) {
         var started = pod.ownContainer("status.containerStatuses").json().at("/state/running/startedAt");
         return started.isTextual() && !Instant.parse(started.asText()).isBefore(begin.truncatedTo(ChronoUnit.SECONDS));
-    }
-
-    /** All clusters, as {@code namespace/name}. */
-    public synchronized List<String> clusters() {
-        return List.copyOf(clusters.keySet());
     }
 
     /** What {@link #ready(Collection)} still waits for, and then the pods and agents that are not ready. */

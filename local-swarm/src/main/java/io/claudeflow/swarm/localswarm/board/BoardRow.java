@@ -19,15 +19,15 @@ public record BoardRow(String kind, String name, String state, String detail) {
 
     /** Row of a SwarmCluster; it shows Starting, or less, until the cluster is ready in this run. */
     static BoardRow cluster(KubeObject cluster, Readiness readiness) {
-        var phase = or(cluster.text("status.phase"), "Pending");
+        var phase = cluster.text("status.phase", "Pending");
         if (readiness.stale(cluster)) {
-            return new BoardRow("swarmcluster", place(cluster), STARTING, "");
+            return new BoardRow("swarmcluster", cluster.qualifiedName(), STARTING, "");
         }
         if (readiness.ready(cluster)) {
             return Readiness.full(cluster)
-                    ? new BoardRow("swarmcluster", place(cluster), "Degraded",
+                    ? new BoardRow("swarmcluster", cluster.qualifiedName(), "Degraded",
                             cluster.condition("Ready").orElseThrow().message())
-                    : new BoardRow("swarmcluster", place(cluster), "Ready", agents(cluster));
+                    : new BoardRow("swarmcluster", cluster.qualifiedName(), "Ready", agents(cluster));
         }
         var wrong = ConditionSeverity.notFine(cluster)
                 .stream()
@@ -35,7 +35,7 @@ public record BoardRow(String kind, String name, String state, String detail) {
                 .toList();
         var ready = cluster.condition("Ready").map(KubeObject.Condition::message).orElse("");
         var detail = !ready.isEmpty() ? ready : wrong.isEmpty() ? "" : ConditionSeverity.sentence(wrong.getFirst());
-        return new BoardRow("swarmcluster", place(cluster), phase.equals("Ready") ? STARTING : phase,
+        return new BoardRow("swarmcluster", cluster.qualifiedName(), phase.equals("Ready") ? STARTING : phase,
                 cluster.holds("Ready") ? agents(cluster) : detail);
     }
 
@@ -47,15 +47,15 @@ public record BoardRow(String kind, String name, String state, String detail) {
     /** Row of a pod that does not run an agent. */
     static BoardRow pod(KubeObject pod, Instant begin) {
         if (stale(pod, begin)) {
-            return new BoardRow("pod", place(pod), STARTING, "");
+            return new BoardRow("pod", pod.qualifiedName(), STARTING, "");
         }
-        var phase = or(pod.text("status.phase"), "Pending");
+        var phase = pod.text("status.phase", "Pending");
         if (!pod.text("metadata.deletionTimestamp").isEmpty()) {
-            return new BoardRow("pod", place(pod), "Terminating", "");
+            return new BoardRow("pod", pod.qualifiedName(), "Terminating", "");
         }
         var ready = pod.condition("Ready").filter(condition -> condition.status().equals("True")).isPresent();
         var waiting = waiting(pod);
-        return new BoardRow("pod", place(pod), phase.equals("Running") && ready
+        return new BoardRow("pod", pod.qualifiedName(), phase.equals("Running") && ready
                 ? "Ready"
                 : waiting.isEmpty() ? phase : waiting.getFirst(), waiting.size() > 1 ? waiting.getLast() : "");
     }
@@ -75,14 +75,14 @@ public record BoardRow(String kind, String name, String state, String detail) {
     /** Row of a SwarmAgent. */
     static BoardRow agent(KubeObject agent, Instant begin) {
         if (stale(agent, begin)) {
-            return new BoardRow("swarmagent", place(agent), STARTING, agent.text("spec.type"));
+            return new BoardRow("swarmagent", agent.qualifiedName(), STARTING, agent.text("spec.type"));
         }
         var wrong = ConditionSeverity.notFine(agent)
                 .stream()
                 .filter(condition -> condition.type().equals("ClusterResolved")
                         || List.of("Refused", "NameTaken", "PodFailed").contains(condition.reason()))
                 .findFirst();
-        return new BoardRow("swarmagent", place(agent), or(agent.text("status.phase"), "Pending"),
+        return new BoardRow("swarmagent", agent.qualifiedName(), agent.text("status.phase", "Pending"),
                 wrong.map(ConditionSeverity::sentence).orElse(agent.text("spec.type")));
     }
 
@@ -94,13 +94,5 @@ public record BoardRow(String kind, String name, String state, String detail) {
 
     private static String agents(KubeObject cluster) {
         return Phrases.counted(cluster.number("status.agents.connected", 0), "agent");
-    }
-
-    static String place(KubeObject object) {
-        return object.namespace() + "/" + object.name();
-    }
-
-    private static String or(String text, String fallback) {
-        return text.isEmpty() ? fallback : text;
     }
 }

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.localswarm.carry;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeApi;
@@ -125,9 +124,7 @@ public record CarryOver(KubeApi api, KubeObject from, KubeObject to, Listener li
     }
 
     private void mark(String annotation, Instant time) {
-        var patch = JsonNodeFactory.instance.objectNode();
-        patch.withObject("/metadata/annotations").put(annotation, time.toString());
-        var _ = api.patch(TaskPaths.clusters(to.namespace()) + "/" + to.name(), patch);
+        api.annotate(TaskPaths.clusters(to.namespace()) + "/" + to.name(), annotation, time.toString());
     }
 
     static boolean hasModels(KubeObject cluster) {

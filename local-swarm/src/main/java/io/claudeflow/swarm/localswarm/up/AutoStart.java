@@ -81,7 +81,7 @@ public record AutoStart(Caller caller, DataDirectory data) {
         }
         try (var api = KubeApi.open(KubeTarget.local(data))) {
             var board = new Board(new Readiness(run.get().terms()), run.get().started());
-            var wanted = new OpenWork(api).clusters().stream().map(AutoStart::place).toList();
+            var wanted = new OpenWork(api).clusters().stream().map(KubeObject::qualifiedName).toList();
             if (!new BoardWatch(api, board).until(
                     () -> lifetime == Lifetime.FOR_READING ? board.readable(wanted) : board.ready(wanted),
                     AWAKE_WITHIN, BoardWatch.Observer.NONE)) {
@@ -201,7 +201,7 @@ public record AutoStart(Caller caller, DataDirectory data) {
             return;
         }
         var board = new Board(new Readiness(run.get().terms()), run.get().started());
-        var wanted = List.of(place(cluster));
+        var wanted = List.of(cluster.qualifiedName());
         if (!new BoardWatch(api, board).until(
                 SwarmStartup.noting(() -> board.ready(wanted), caller.listener(), board, wanted, System.nanoTime()),
                 READY_WITHIN, BoardWatch.Observer.NONE)) {
@@ -212,9 +212,5 @@ public record AutoStart(Caller caller, DataDirectory data) {
 
     private static boolean isStarting(RunRecord run, Duration time) {
         return run.started().plus(time).isAfter(Instant.now());
-    }
-
-    private static String place(KubeObject cluster) {
-        return cluster.namespace() + "/" + cluster.name();
     }
 }

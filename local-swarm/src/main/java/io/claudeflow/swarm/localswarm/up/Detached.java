@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs a swarm in a background process that outlives this one. */
-final class Detached {
+record Detached(Caller caller, UpRequest request) {
     /** The API server first reads all its objects, which may be gigabytes. */
     private static final Duration SERVED_WITHIN = Duration.ofMinutes(5);
     private static final long LOOK_MILLIS = 30;
@@ -30,14 +30,6 @@ final class Detached {
     private static final int LAST_LINES = 5;
     /** The background process is the command {@code swarm up --serve}. */
     private static final String MAIN_CLASS = "io.claudeflow.swarm.cli.Main";
-
-    private final Caller caller;
-    private final UpRequest request;
-
-    Detached(Caller caller, UpRequest request) {
-        this.caller = caller;
-        this.request = request;
-    }
 
     /** Starts the process, shows its progress and returns. If the start fails or is interrupted, the process is stopped. */
     int run(List<Manifest> files, StartupView view) throws InterruptedException {

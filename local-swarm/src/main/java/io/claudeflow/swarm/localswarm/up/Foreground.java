@@ -10,17 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs a swarm in this process until Ctrl-C or SIGTERM. */
-final class Foreground {
-    private final Caller caller;
-    private final UpRequest request;
-    private final StartupView view;
-
-    Foreground(Caller caller, UpRequest request, StartupView view) {
-        this.view = view;
-        this.caller = caller;
-        this.request = request;
-    }
-
+record Foreground(Caller caller, UpRequest request, StartupView view) {
     /** Starts the swarm, shows its progress, and blocks while it runs. */
     int run(List<Manifest> files) throws InterruptedException {
         long begin = System.nanoTime();

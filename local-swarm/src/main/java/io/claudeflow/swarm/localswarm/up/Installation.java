@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.localswarm.up;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.api.v1alpha1.Crds;
 import io.claudeflow.swarm.client.kube.Applier;
 import io.claudeflow.swarm.client.kube.KubeApi;
@@ -25,7 +24,7 @@ import java.util.function.BooleanSupplier;
  * Installs the four CustomResourceDefinitions and the cluster operator. An annotation on the operator's namespace records the installed
  * version, so that a later start can skip this: applying the large definitions takes a good part of a start.
  */
-final class Installation {
+record Installation(KubeApi api, OperatorManifests operator) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final long LOOK_MILLIS = 20;
     private static final String DEFAULT_NAMESPACE = "default";
@@ -34,21 +33,13 @@ final class Installation {
     private static final String OPERATOR = "apis/apps/v1/namespaces/swarm-system/deployments/swarm-operator";
     private static final String NOTE = "swarm.claudeflow.io/installed";
 
-    private final KubeApi api;
-    private final OperatorManifests operator;
-
-    Installation(KubeApi api, OperatorManifests operator) {
-        this.api = api;
-        this.operator = operator;
-    }
-
     /** Blocks until the definitions are served and the operator's objects exist. */
     void run() throws InterruptedException {
         var digest = digest();
         if (!installed(digest)) {
             install();
             await("the definitions are not served", this::served);
-            note(digest);
+            api.annotate(NAMESPACE, NOTE, digest);
         }
         await("namespace default is not there", () -> find("api/v1/namespaces/" + DEFAULT_NAMESPACE).isPresent());
     }
@@ -75,12 +66,6 @@ final class Installation {
         operator.read().forEach(manifest -> (manifest.kind().equals("Namespace") ? first : rest).add(manifest));
         all(applier, first);
         all(applier, rest);
-    }
-
-    private void note(String digest) {
-        var patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata").putObject("annotations").put(NOTE, digest);
-        api.patch(NAMESPACE, patch);
     }
 
     private String digest() {

@@ -64,7 +64,7 @@ final class Manifests {
     List<String> clusters() {
         return applied.stream()
                 .filter(one -> one.type().kind().equals("SwarmCluster"))
-                .map(one -> one.object().namespace() + "/" + one.object().name())
+                .map(one -> one.object().qualifiedName())
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.localswarm.up;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.client.task.Clusters;
@@ -39,11 +38,10 @@ record ReleaseChange(DataDirectory data, ApiServerKind apiServer) {
      * release until the operator has upgraded them, and a swarm that only serves reading commands has no operator.
      */
     static void markClusters(KubeApi api) {
-        var patch = JsonNodeFactory.instance.objectNode();
-        patch.withObject("/metadata/annotations").put(Labels.RELEASE, Release.VERSION);
         for (var cluster : new OpenWork(api).clusters()) {
             if (!Clusters.runsThisRelease(cluster)) {
-                var _ = api.patch(TaskPaths.clusters(cluster.namespace()) + "/" + cluster.name(), patch);
+                api.annotate(TaskPaths.clusters(cluster.namespace()) + "/" + cluster.name(), Labels.RELEASE,
+                        Release.VERSION);
             }
         }
     }

@@ -8,7 +8,6 @@ import io.claudeflow.swarm.client.kube.KubeWatch;
 import io.claudeflow.swarm.client.kube.PagedList;
 import io.claudeflow.swarm.client.resource.ConditionSeverity;
 import io.claudeflow.swarm.client.service.EventReader;
-import io.claudeflow.swarm.client.service.HivemindClient;
 import io.claudeflow.swarm.jobs.history.TaskRow;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -174,15 +173,15 @@ final class ChangeStream {
      * show the past as the present.
      */
     private void readEvents() throws InterruptedException {
-        var _ = swarm.on(() -> sendLatest() && hivemind().events(Map.of("since", "1h", "follow", "false"), events)
+        var _ = swarm.on(() -> sendLatest() && swarm.hivemind().events(Map.of("since", "1h", "follow", "false"), events)
                 && listTasks(false)
-                && hivemind().events(Map.of("since", "1h"), events), "hivemind");
+                && swarm.hivemind().events(Map.of("since", "1h"), events), "hivemind");
     }
 
     /** The overview shows these at once, because the steps of a busy hour take many seconds to read. */
     private boolean sendLatest() {
         var latest = new ArrayDeque<JsonNode>();
-        var _ = hivemind().events(Map.of("since", "1h", "follow", "false", "type", FEED_TYPES),
+        var _ = swarm.hivemind().events(Map.of("since", "1h", "follow", "false", "type", FEED_TYPES),
                 new EventReader((kind, event) -> {
                     if (kind.isEmpty()) {
                         latest.addFirst(event);
@@ -195,15 +194,11 @@ final class ChangeStream {
         return send(new Latest("events", List.copyOf(latest)));
     }
 
-    private HivemindClient hivemind() {
-        return new HivemindClient(swarm.client("hivemind"));
-    }
-
     /** @param whole events were missed, so the page has to drop what it has derived from earlier ones */
     private boolean listTasks(boolean whole) {
         var rows = new ArrayList<TaskRow>();
         try {
-            hivemind().each("/v1/tasks", Map.of("submitter", "all"), "tasks",
+            swarm.hivemind().each("/v1/tasks", Map.of("submitter", "all"), "tasks",
                     task -> rows.add(TaskRow.ofLedger(task, "")));
         } catch (InterruptedException e) {
             closed = true;

@@ -10,7 +10,6 @@ import io.claudeflow.swarm.client.http.PercentEncoding;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.service.Endpoints;
-import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.jobs.models.UsageReport;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the console reads about the topology, decisions, the memory, the replicas and scaling, and the votes that it casts. */
-final class SwarmEndpoints {
+record SwarmEndpoints(SwarmConnection swarm) {
     private static final String PAGE = "200";
     private static final int MAX_VALUE_LENGTH = 64 << 10;
-
-    private final SwarmConnection swarm;
 
     /** The ballots, their explanation and the recount exist once the decision is closed. */
     private record Decision(JsonNode decision, @Nullable JsonNode ballots, List<String> explanation,
@@ -38,10 +35,6 @@ final class SwarmEndpoints {
     private record Replica(String name, boolean ready, String node, int restarts) {}
 
     private record Volume(String name, String phase, String size) {}
-
-    SwarmEndpoints(SwarmConnection swarm) {
-        this.swarm = swarm;
-    }
 
     Map<String, Call.Endpoint> all() {
         var all = new HashMap<String, Call.Endpoint>();
@@ -93,7 +86,7 @@ final class SwarmEndpoints {
 
     private Object value(Call call) throws InterruptedException {
         var key = call.get("namespace") + "/" + call.get("key");
-        var value = swarm.on(() -> new MemoryClient(swarm.client("memory")).get(key), "memory");
+        var value = swarm.on(() -> swarm.memory().get(key), "memory");
         return Map.of("text", new String(value, 0, Math.min(value.length, MAX_VALUE_LENGTH), StandardCharsets.UTF_8),
                 "cut",
                 value.length > MAX_VALUE_LENGTH);

@@ -3,12 +3,9 @@ package io.claudeflow.swarm.cli.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
-import io.claudeflow.swarm.client.service.HivemindClient;
-import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.NamedTask;
-import io.claudeflow.swarm.client.task.TaskFinder;
 import io.claudeflow.swarm.jobs.corrections.CorrectionStore;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.layout.ResultTable;
@@ -54,15 +51,10 @@ final class TableEndpoints {
     }
 
     private NamedTask named(Call call) throws InterruptedException {
-        var task = new TaskFinder(swarm.api(), swarm.namespace(), (_, path) -> swarm.get("hivemind", path))
-                .find(call.get("name"), swarm.name());
+        var task = swarm.task(call.get("name"));
         return task.resource() != null
                 ? task
-                : swarm.on(() -> task.withSubmitter(new HivemindClient(swarm.client("hivemind"))), "hivemind");
-    }
-
-    private MemoryClient memory() {
-        return new MemoryClient(swarm.client("memory"));
+                : swarm.on(() -> task.withSubmitter(swarm.hivemind()), "hivemind");
     }
 
     /** Empty: the memory does not answer. Reading the table then warns of that. */
@@ -70,7 +62,7 @@ final class TableEndpoints {
         try {
             return Optional.of(!TaskCorrections.hasMemory(task) || task.submitter().isEmpty()
                     ? ""
-                    : swarm.on(() -> new CorrectionStore(memory(), task.submitter()).version(), "memory"));
+                    : swarm.on(() -> new CorrectionStore(swarm.memory(), task.submitter()).version(), "memory"));
         } catch (SwarmException unreadable) {
             return Optional.empty();
         }
@@ -94,9 +86,9 @@ final class TableEndpoints {
 
     private Loaded read(NamedTask task, String version) throws InterruptedException {
         var runs = new ArrayList<JsonNode>();
-        new HivemindClient(swarm.client("hivemind")).each(task.path() + "/items", Map.of(), "items", runs::add);
+        swarm.hivemind().each(task.path() + "/items", Map.of(), "items", runs::add);
         var warnings = new ArrayList<String>();
-        var results = ResultLoader.corrected(task, Duplicates.of(task.resource()).addTo(runs), this::memory,
+        var results = ResultLoader.corrected(task, Duplicates.of(task.resource()).addTo(runs), swarm::memory,
                 warnings::add);
         return new Loaded(task, version, results, ResultTable.of(results), warnings, refusal(task));
     }
@@ -119,7 +111,7 @@ final class TableEndpoints {
         var results = loaded.results();
         var own = results.with(results.runs().stream().<JsonNode>map(JsonNode::deepCopy).toList(), results.typedRows());
         var _ = swarm.on(
-                () -> TaskCorrections.store(loaded.task(), own, edits, memory(), swarm.api().person(), warnings::add),
+                () -> TaskCorrections.store(loaded.task(), own, edits, swarm.memory(), swarm.api().person(), warnings::add),
                 "memory");
         return Map.of("warning", String.join("; ", warnings));
     }

@@ -4,17 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.cli.terminal.Terminal;
+import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.logs.TaskLog;
-import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.client.task.ArtifactDownload;
 import io.claudeflow.swarm.client.task.LedgerTask;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskDraft;
-import io.claudeflow.swarm.client.task.TaskFinder;
 import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.jobs.history.TaskRow;
@@ -34,7 +33,6 @@ import io.claudeflow.swarm.workspace.files.PatchHead;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -100,8 +98,7 @@ final class TaskEndpoints {
     }
 
     private NamedTask named(Call call) throws InterruptedException {
-        return new TaskFinder(swarm.api(), swarm.namespace(), (_, path) -> swarm.get("hivemind", path))
-                .find(call.get("name"), swarm.name());
+        return swarm.task(call.get("name"));
     }
 
     private Object submit(Call call) {
@@ -126,9 +123,7 @@ final class TaskEndpoints {
         if (message == null) {
             throw new SwarmException(ErrorCode.INVALID, "The message is empty.");
         }
-        var unseen = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        var uploader = new Uploader(new MemoryClient(swarm.client("memory")),
-                new Terminal(unseen, unseen, false, false, 0, 0));
+        var uploader = new Uploader(swarm.memory(), Listener.SILENT);
         try {
             return Map.of("name",
                     new FollowUp(uploader)
@@ -238,7 +233,7 @@ final class TaskEndpoints {
     }
 
     private Patch diff(NamedTask named, String step) throws InterruptedException {
-        try (var changes = new TaskChanges(new MemoryClient(swarm.client("memory")))) {
+        try (var changes = new TaskChanges(swarm.memory())) {
             var read = step.isEmpty() ? changes.read(named, null) : changes.readIfAny(named, step);
             var head = PatchHead.of(read, PATCH_BYTES);
             return new Patch(head.text(), head.bytes(), read.paths().stream().limit(PAGE).toList(),
@@ -275,7 +270,7 @@ final class TaskEndpoints {
     private Object copy(KubeObject original) throws InterruptedException {
         var uploads = EarlierUploads.of(original, original.json().path("spec"));
         if (!uploads.names().isEmpty()) {
-            uploads.claimForCopy(new MemoryClient(swarm.client("memory")));
+            uploads.claimForCopy(swarm.memory());
         }
         var draft = new TaskDraft(null, TaskDraft.prefixOf(original.name()), "", swarm.name(), null, List.of(),
                 Map.of(), null, null, -1, null);
@@ -295,7 +290,7 @@ final class TaskEndpoints {
     private HttpReply artifacts(NamedTask named) throws InterruptedException {
         try {
             return HttpReply.of(200, "application/zip",
-                    Buffer.buffer(ArtifactDownload.zip(new MemoryClient(swarm.client("memory")), named)));
+                    Buffer.buffer(ArtifactDownload.zip(swarm.memory(), named)));
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.NOT_FOUND, String.valueOf(e.getMessage()), e);
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.options.TextOrJson;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.client.caller.ExitCode;
@@ -28,11 +29,6 @@ import picocli.CommandLine.Parameters;
 /** {@code swarm decision}. Each annotated method is a command. */
 @Command(description = "Put questions to a vote of the agents, and inspect the votes and outcomes.")
 public record DecisionCommands(CommandContext context) {
-    /** Output formats, spelled as on the command line. */
-    enum Format {
-        text, json
-    }
-
     @Command(name = "propose", description = {"Put a question to a vote of the agents, and print the decision's id.",
         "With --wait it prints who has voted to standard error and the outcome to standard output. It exits with 0 "
                 + "if the proposal was approved or an option was selected, and with 1 otherwise.",
@@ -96,11 +92,11 @@ public record DecisionCommands(CommandContext context) {
     @Command(name = "show", description = "Show the current state of a decision: who may vote, who has voted, and the outcome.")
     void show(@Mixin ServiceOptions where,
             @Parameters(paramLabel = "ID", description = "The id of the decision.") String id,
-            @Option(names = {"-o", "--output"}, paramLabel = "FORMAT", defaultValue = "text", description = "text or json. Default: text.") Format output)
+            @Option(names = {"-o", "--output"}, paramLabel = "FORMAT", defaultValue = "text", description = "text or json. Default: text.") TextOrJson output)
             throws InterruptedException {
         try (var hivemind = where.hivemind(context)) {
             var decision = hivemind.get(Decisions.path(id));
-            if (output == Format.json) {
+            if (output == TextOrJson.json) {
                 context.terminal().line(decision.toPrettyString());
             } else {
                 Explanation.facts(decision).forEach(context.terminal()::line);

@@ -3,28 +3,19 @@ package io.claudeflow.swarm.cli.decision;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.http.PercentEncoding;
 import io.claudeflow.swarm.client.service.HivemindClient;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
 /** Reads and follows decisions through the hive-mind's HTTP API. */
-public final class Decisions {
+public record Decisions(HivemindClient hivemind, Terminal terminal) {
     public static final String PATH = "/v1/decisions";
     private static final Set<String> DECIDED = Set.of("Approved", "Selected");
 
-    private final HivemindClient hivemind;
-    private final Terminal terminal;
-
-    public Decisions(HivemindClient hivemind, Terminal terminal) {
-        this.hivemind = hivemind;
-        this.terminal = terminal;
-    }
-
     /** Path of one decision. */
     public static String path(String id) {
-        return PATH + "/" + URLEncoder.encode(id, StandardCharsets.UTF_8);
+        return PATH + "/" + PercentEncoding.of(id);
     }
 
     /** Prints changes until the decision is closed, then the outcome; returns the exit code. */

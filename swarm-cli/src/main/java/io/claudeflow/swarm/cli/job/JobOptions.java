@@ -47,7 +47,7 @@ final class JobOptions {
     void preview(Submission submission, Terminal terminal) {
         terminal.text(Documents.yaml(submission.with(task -> {
             task.cluster = where.selection().cluster();
-            task.model.names = model.typedNames();
+            task.models = model.typedNames();
         }).preview()));
         terminal.say("This is a dry run, so the task lacks its uploads, borrowed dependencies and tokens for git."
                 + (submission.request().defaultCost() == null

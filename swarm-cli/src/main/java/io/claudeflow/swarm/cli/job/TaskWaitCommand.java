@@ -13,6 +13,7 @@ import io.claudeflow.swarm.client.selection.RunRecord;
 import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskFolder;
+import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.jobs.extract.ExtractJob;
 import io.claudeflow.swarm.jobs.extract.ExtractReport;
@@ -81,8 +82,7 @@ public final class TaskWaitCommand implements Callable<Integer> {
         }
         try (var api = where.api(context)) {
             if (stopped.isPresent()) {
-                for (var cluster : api.list(
-                        "apis/swarm.claudeflow.io/v1alpha1/namespaces/" + where.namespace(api) + "/swarmclusters")) {
+                for (var cluster : api.list(TaskPaths.clusters(where.namespace(api)))) {
                     new AutoStart(context, stopped.get()).awaitReady(api, cluster);
                 }
             }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.llm;
 
 import io.claudeflow.swarm.cli.options.PersonOptions;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.options.TextOrJson;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.task.Services;
@@ -27,13 +28,7 @@ public final class UsageCommand implements Callable<Integer> {
 
     @Option(names = {"-o",
         "--output"}, paramLabel = "FORMAT", defaultValue = "text", description = "text or json. Default: text.")
-    private Format output = Format.text;
-
-    /** Output formats, spelled as on the command line. */
-    enum Format {
-        text,
-        json
-    }
+    private TextOrJson output = TextOrJson.text;
 
     public UsageCommand(CommandContext context) {
         this.context = context;
@@ -45,7 +40,7 @@ public final class UsageCommand implements Callable<Integer> {
             var cluster = where.cluster(api);
             try (var hivemind = Services.hivemind(api, cluster)) {
                 var report = UsageReport.of(hivemind.get(UsageReport.path(by.of(api))), cluster, Instant.now());
-                if (output == Format.json) {
+                if (output == TextOrJson.json) {
                     context.terminal().line(report.toPrettyString());
                 } else {
                     UsagePrinter.print(report, context.terminal());

@@ -9,14 +9,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Prints models as the neural service describes them. */
-final class ModelPrinter {
+record ModelPrinter(Terminal terminal) {
     private static final int DIGEST = 12;
-
-    private final Terminal terminal;
-
-    public ModelPrinter(Terminal terminal) {
-        this.terminal = terminal;
-    }
 
     public void list(JsonNode models) {
         var rows = new ArrayList<>(List.of(List.of("NAME", "TYPE", "STATE", "VERSION", "AGENTS")));

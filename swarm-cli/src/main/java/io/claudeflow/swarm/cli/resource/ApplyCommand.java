@@ -44,7 +44,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var inputs = inputOptions.request();
+        var inputs = inputOptions.request().build();
         var manifests = new ManifestReader(context).read(files);
         Usage.require(!inputs.given() || manifests.stream().anyMatch(manifest -> manifest.kind().equals("SwarmTask")),
                 "--input is for SwarmTasks, and the files have none");
@@ -108,7 +108,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 .filter(input -> input.has("upload"))
                 .forEach(input -> spec.withArrayProperty("inputs").add(input));
         if (spec.has("inputs")) {
-            if (!earlier.text("spec.borrow").isEmpty() && !inputOptions.request().replacesBorrowed()) {
+            if (!earlier.text("spec.borrow").isEmpty() && !inputOptions.request().build().replacesBorrowed()) {
                 spec.put("borrow", earlier.text("spec.borrow"));
             }
             context.terminal()

@@ -27,7 +27,7 @@ public final class DescribeCommand implements Callable<Integer> {
     public Integer call() {
         try (var api = where.server.open(context)) {
             var namespace = where.of(api);
-            var description = new Description(api, context.terminal(), java.time.Clock.systemUTC());
+            var description = new Description(api, context.terminal());
             boolean further = false;
             for (var target : Selection.of(api, words, namespace, null).targets()) {
                 for (var object : description.objects(target, namespace)) {

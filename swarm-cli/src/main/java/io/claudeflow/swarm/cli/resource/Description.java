@@ -10,37 +10,22 @@ import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.resource.Selection;
 import io.claudeflow.swarm.client.yaml.Documents;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Prints one object for people: metadata, spec, status, conditions and Events. */
-final class Description {
-    private final KubeApi api;
-    private final Terminal terminal;
-    private final Clock clock;
-
-    public Description(KubeApi api, Terminal terminal, Clock clock) {
-        this.api = api;
-        this.terminal = terminal;
-        this.clock = clock;
-    }
-
+record Description(KubeApi api, Terminal terminal) {
     /** The named object, or all of its type. */
     public List<KubeObject> objects(Selection.Target target, String namespace) {
         var name = target.name();
         if (name != null) {
             return List.of(new KubeObject(api.get(target.type().path(namespace, name))));
         }
-        var objects = new ArrayList<KubeObject>();
-        api.get(target.type().path(namespace)).path("items").forEach(item -> {
-            if (item instanceof ObjectNode object) {
-                object.put("kind", target.type().kind());
-                objects.add(new KubeObject(object));
-            }
-        });
+        var objects = api.list(target.type().path(namespace));
+        objects.forEach(object -> ((ObjectNode) object.json()).put("kind", target.type().kind()));
         return objects;
     }
 
@@ -121,7 +106,7 @@ final class Description {
 
     private String age(KubeObject object, String path) {
         return object.instant(path)
-                .map(instant -> " (" + Age.of(Duration.between(instant, clock.instant())) + " ago)")
+                .map(instant -> " (" + Age.of(Duration.between(instant, Instant.now())) + " ago)")
                 .orElse("");
     }
 }

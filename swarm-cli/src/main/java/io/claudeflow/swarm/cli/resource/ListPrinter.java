@@ -7,6 +7,7 @@ import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.kube.PagedList;
+import io.claudeflow.swarm.client.kube.ResourceType;
 import io.claudeflow.swarm.client.kube.Table;
 import io.claudeflow.swarm.client.resource.Selection;
 import io.claudeflow.swarm.client.yaml.Documents;
@@ -16,15 +17,7 @@ import java.util.ArrayList;
 import java.util.function.Predicate;
 
 /** Prints the objects of a selection once. One thread. */
-public final class ListPrinter {
-    private final KubeApi api;
-    private final Terminal terminal;
-
-    public ListPrinter(KubeApi api, Terminal terminal) {
-        this.api = api;
-        this.terminal = terminal;
-    }
-
+public record ListPrinter(KubeApi api, Terminal terminal) {
     /** Prints them; the exit code tells whether every named object exists. */
     public int print(Selection selection, Output output) {
         return switch (output) {
@@ -35,32 +28,28 @@ public final class ListPrinter {
 
     private int tables(Selection selection, boolean wide) {
         int exit = ExitCode.OK;
-        boolean printed = false;
-        TablePrinter same = null;
-        Selection.Target before = null;
+        TablePrinter printer = null;
+        ResourceType printedType = null;
         for (var target : selection.targets()) {
             try {
                 var table = read(selection, target);
                 if (table.rows().isEmpty()) {
                     continue;
                 }
-                if (same != null && before != null && before.type().equals(target.type())) {
-                    same.rows(table);
-                } else {
-                    if (printed) {
+                if (printer == null || !target.type().equals(printedType)) {
+                    if (printer != null) {
                         terminal.line("");
                     }
-                    same = new TablePrinter(terminal, target.type(), selection.severalKinds(),
+                    printer = new TablePrinter(terminal, target.type(), selection.severalKinds(),
                             selection.namespace() == null, wide);
-                    same.table(table);
+                    printedType = target.type();
                 }
-                printed = true;
-                before = target;
+                printer.print(table);
             } catch (SwarmException e) {
                 exit = missing(e);
             }
         }
-        if (!printed && exit == ExitCode.OK) {
+        if (printer == null && exit == ExitCode.OK) {
             terminal.say(selection.namespace() == null
                     ? "No resources found"
                     : "No resources found in " + selection.namespace() + " namespace.");
@@ -72,7 +61,7 @@ public final class ListPrinter {
         var name = target.name();
         return name == null
                 ? Table.read(new PagedList(api, selection.path(target), selection.query(target)).table())
-                : TablePrinter.read(api, target.type().path(namespace(selection), name));
+                : Table.read(api.get(target.type().path(namespace(selection), name), Table.ACCEPT));
     }
 
     /** Prints those that are wanted as JSON, YAML or names. */

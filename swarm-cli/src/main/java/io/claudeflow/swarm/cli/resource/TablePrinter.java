@@ -2,7 +2,6 @@ package io.claudeflow.swarm.cli.resource;
 
 import io.claudeflow.swarm.cli.terminal.Columns;
 import io.claudeflow.swarm.cli.terminal.Terminal;
-import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.ResourceType;
 import io.claudeflow.swarm.client.kube.Table;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ final class TablePrinter {
     private final boolean withNamespace;
     private final boolean wide;
     private List<Table.Column> definitions = List.of();
+    private boolean hasHeader;
 
     /** {@code qualified}: prefixes each name with its kind. */
     TablePrinter(Terminal terminal, ResourceType type, boolean qualified, boolean allNamespaces, boolean wide) {
@@ -26,30 +26,23 @@ final class TablePrinter {
         this.wide = wide;
     }
 
-    /** Prints header and rows. */
-    void table(Table table) {
-        if (!table.columns().isEmpty()) {
-            definitions = table.columns();
-        }
-        var header = new ArrayList<String>();
-        if (withNamespace) {
-            header.add("NAMESPACE");
-        }
-        header.addAll(Table.header(definitions, wide));
-        var rows = table.rows().stream().map(this::cells).toList();
-        columns.fit(List.of(header));
-        columns.fit(rows);
-        terminal.line(columns.header(header));
-        rows.forEach(row -> terminal.line(columns.row(row)));
-    }
-
-    /** Prints the rows of a change, without a header. */
-    void rows(Table table) {
+    /** Prints the rows. The header comes before the first row of all. */
+    void print(Table table) {
         if (!table.columns().isEmpty()) {
             definitions = table.columns();
         }
         var rows = table.rows().stream().map(this::cells).toList();
         columns.fit(rows);
+        if (!hasHeader && !rows.isEmpty()) {
+            hasHeader = true;
+            var header = new ArrayList<String>();
+            if (withNamespace) {
+                header.add("NAMESPACE");
+            }
+            header.addAll(Table.header(definitions, wide));
+            columns.fit(List.of(header));
+            terminal.line(columns.header(header));
+        }
         rows.forEach(row -> terminal.line(columns.row(row)));
     }
 
@@ -63,10 +56,5 @@ final class TablePrinter {
             cells.add(i == 0 ? prefix + shown.get(i) : shown.get(i));
         }
         return cells;
-    }
-
-    /** Reads a path as a Table. */
-    static Table read(KubeApi api, String pathAndQuery) {
-        return Table.read(api.get(pathAndQuery, Table.ACCEPT));
     }
 }

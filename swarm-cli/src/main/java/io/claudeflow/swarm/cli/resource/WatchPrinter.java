@@ -19,17 +19,9 @@ import java.util.concurrent.TimeUnit;
  * Prints a selection and then every change, for several kinds at once. Each kind is read on its own virtual thread, which waits if printing
  * is slower than the server.
  */
-public final class WatchPrinter {
+public record WatchPrinter(KubeApi api, Terminal terminal) {
     private static final int QUEUE = 1_000;
     private static final long LOOK_MILLIS = 500;
-
-    private final KubeApi api;
-    private final Terminal terminal;
-
-    public WatchPrinter(KubeApi api, Terminal terminal) {
-        this.api = api;
-        this.terminal = terminal;
-    }
 
     /** Prints until it is interrupted or standard output is closed; fails if the server becomes unavailable. */
     public int print(Selection selection, Output output) throws InterruptedException {
@@ -83,34 +75,15 @@ public final class WatchPrinter {
         var printer = new TablePrinter(terminal, target.type(), selection.severalKinds(), selection.namespace() == null,
                 wide);
         return new KubeWatch.Listener() {
-            private boolean first = true;
-
             @Override
             public boolean list(JsonNode list) {
                 var table = Table.read(list);
-                boolean header = first && !table.rows().isEmpty();
-                first &= !header;
-                return put(queue, () -> {
-                    if (header) {
-                        printer.table(table);
-                    } else {
-                        printer.rows(table);
-                    }
-                });
+                return put(queue, () -> printer.print(table));
             }
 
             @Override
             public boolean event(String type, JsonNode object) {
-                var table = Table.read(object);
-                boolean header = first;
-                first = false;
-                return put(queue, () -> {
-                    if (header) {
-                        printer.table(table);
-                    } else {
-                        printer.rows(table);
-                    }
-                });
+                return list(object);
             }
         };
     }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.cli.options.DurationConverter;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
+import io.claudeflow.swarm.cli.options.TextOrJson;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.caller.Phrases;
@@ -54,16 +55,10 @@ public final class EventsCommand implements Callable<Integer> {
 
     @Option(names = {"-o",
         "--output"}, paramLabel = "FORMAT", description = "text, or json for a CloudEvent on each line. Default: text.")
-    private Format output = Format.text;
+    private TextOrJson output = TextOrJson.text;
 
     @Option(names = "--agent", paramLabel = "NAME", description = "Show the events that this agent may see. Default: those that a human user may see.")
     private @Nullable String agent;
-
-    /** Output formats, spelled as on the command line. */
-    enum Format {
-        text,
-        json
-    }
 
     public EventsCommand(CommandContext context) {
         this.context = context;
@@ -117,7 +112,7 @@ public final class EventsCommand implements Callable<Integer> {
         if (kind.equals("resync")) {
             terminal.say("swarm: " + event.path("reason").asText());
         } else {
-            terminal.line(output == Format.json ? new String(Json.bytes(event), StandardCharsets.UTF_8) : line(event));
+            terminal.line(output == TextOrJson.json ? new String(Json.bytes(event), StandardCharsets.UTF_8) : line(event));
         }
         return !terminal.closed();
     }

@@ -152,11 +152,11 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("CLUSTER", "TOPOLOGY", "PHASE", "READY", "AGENTS", "LEADER", "AGE"));
         for (var cluster : clusters) {
-            rows.add(List.of(cluster.namespace() + "/" + cluster.name(), cluster.text("spec.topology"),
-                    or(cluster.text("status.phase"), "Pending"),
+            rows.add(List.of(cluster.qualifiedName(), cluster.text("spec.topology"),
+                    cluster.text("status.phase", "Pending"),
                     cluster.condition("Ready").map(KubeObject.Condition::status).orElse("Unknown"),
-                    cluster.number("status.agents.connected", 0) + "/" + or(cluster.text("spec.replicas"), "?"),
-                    or(cluster.text("status.mesh.leader"), "-"),
+                    cluster.number("status.agents.connected", 0) + "/" + cluster.text("spec.replicas", "?"),
+                    cluster.text("status.mesh.leader", "-"),
                     cluster.instant("metadata.creationTimestamp")
                             .map(created -> Age.of(Duration.between(created, clock.instant())))
                             .orElse("")));
@@ -168,9 +168,9 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
         Map<String, Map<String, Integer>> counts = new TreeMap<>();
         Map<String, Integer> running = new TreeMap<>();
         for (var agent : agents) {
-            var type = or(agent.text("spec.type"), "-");
+            var type = agent.text("spec.type", "-");
             counts.computeIfAbsent(type, _ -> new TreeMap<>())
-                    .merge(or(agent.text("status.phase"), "Pending"), 1,
+                    .merge(agent.text("status.phase", "Pending"), 1,
                             Integer::sum);
             running.merge(type, agent.number("status.running", 0), Integer::sum);
         }
@@ -275,10 +275,6 @@ public record Overview(List<KubeObject> clusters, List<KubeObject> agents, List<
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    private static String or(String text, String fallback) {
-        return text.isEmpty() ? fallback : text;
     }
 
     /** A problem of one object. */

@@ -138,7 +138,7 @@ public record TaskCommands(CommandContext context) {
     void borrow(@Mixin ServerOptions where,
             @Mixin InputOptions options) throws InterruptedException {
         var spec = JsonNodeFactory.instance.objectNode();
-        var inputs = options.request();
+        var inputs = options.request().build();
         var _ = inputs.given();
         inputs.borrow(inputs.read(context), spec, true, where.target(context), context);
         spec.optional("borrow").map(JsonNode::asText).ifPresent(context.terminal()::line);
@@ -204,7 +204,7 @@ public record TaskCommands(CommandContext context) {
                 patch.putObject("spec").putNull("ttlSecondsAfterFinished");
                 // A job of release 0.5.0 has no expiry, and keeps its inputs only once it has the label.
                 Jobs.kind(task).ifPresent(kind -> patch.withObject("/metadata/labels").put(JobLabel.NAME, kind));
-                api.patch(TaskPaths.one(task.namespace(), task.name()), patch);
+                api.patch(TaskPaths.of(task), patch);
                 context.terminal().line("swarmtask.swarm.claudeflow.io/" + task.name() + " kept");
             }
         }

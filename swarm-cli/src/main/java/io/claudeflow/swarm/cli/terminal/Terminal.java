@@ -7,7 +7,6 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -55,12 +54,6 @@ public final class Terminal implements LogSink {
         this.colour = colour;
         this.rows = rows;
         this.columns = columns;
-    }
-
-    /** One that prints nothing. */
-    public static Terminal silent() {
-        var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        return new Terminal(nowhere, nowhere, false, false, DEFAULT_ROWS, DEFAULT_COLUMNS);
     }
 
     /** The process's own streams; respects NO_COLOR and TERM=dumb. */

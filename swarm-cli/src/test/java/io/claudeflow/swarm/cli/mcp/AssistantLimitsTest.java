@@ -34,7 +34,7 @@ class AssistantLimitsTest {
     }
 
     private CommandContext context(Path directory, String workspaces) {
-        return new CommandContext(Terminal.silent(),
+        return new CommandContext(new Terminal(System.out, System.err, false, false, 0, 0),
                 Map.of("HOME", root.resolve("link").toString(), "WORKSPACE_FOLDER_PATHS", workspaces), directory);
     }
 

@@ -1,9 +1,6 @@
 package io.claudeflow.swarm.jobs.corrections;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.tables.table.JsonCells;
-import io.claudeflow.swarm.tables.table.OutputTable;
-import java.util.List;
 
 /** What a person does to a value of a table. An edit of an object or a list applies to all values inside it. */
 public sealed interface Edit {
@@ -20,26 +17,11 @@ public sealed interface Edit {
     /** Retracts the correction or the confirmation, so that the model's value applies again. */
     record Undo(int run, String pointer) implements Edit {}
 
-    static Edit set(int run, String pointer, JsonCells.Cell value) {
-        return new Correct(run, pointer, Answers.of(value));
-    }
-
     static Edit confirm(int run, String pointer) {
         return new Confirm(run, pointer);
     }
 
     static Edit undo(int run, String pointer) {
         return new Undo(run, pointer);
-    }
-
-    /** Confirms each value that the row shows. */
-    static List<Edit> confirmRow(OutputTable table, int row) {
-        var origin = table.origin(row);
-        return table.paths()
-                .values()
-                .stream()
-                .flatMap(path -> origin.pointerOf(path).stream())
-                .map(pointer -> confirm(origin.run(), pointer))
-                .toList();
     }
 }

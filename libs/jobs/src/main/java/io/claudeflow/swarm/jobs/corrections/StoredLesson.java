@@ -6,17 +6,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The lesson of one confirmed document. Only the document's content and its fingerprint can be read without parsing the stored line. */
+/** The lesson of one confirmed document. Only the document's fingerprint can be read without parsing the stored line. */
 public final class StoredLesson implements Lesson {
     private final CorrectionLine line;
     private volatile @Nullable Correction parsed;
 
     StoredLesson(CorrectionLine line) {
         this.line = line;
-    }
-
-    public String content() {
-        return line.content();
     }
 
     @Override

@@ -115,7 +115,7 @@ final class TableJob implements Closeable {
     private static TableJob begin(Caller caller, JobSwarm swarm, List<String> models, ExtractInput input,
             TableItems.Limits limits)
             throws InterruptedException, IOException {
-        var question = input.question().with(request -> request.model.names = models);
+        var question = input.question().with(request -> request.models = models);
         var digest = input.digest();
         var identity = identity(swarm, models, input, digest);
         var earlier = unfinished(caller, swarm, identity).orElse(null);

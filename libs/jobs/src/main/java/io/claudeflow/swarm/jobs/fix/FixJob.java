@@ -88,7 +88,7 @@ public record FixJob(Submission submission, @Nullable Path folder) {
                 .listener()
                 .confirm("The check may fail only because something is hidden or missing. Call the models anyway?")) {
             runner.jobs().forget(Objects.requireNonNull(outcome.ended().task().resource()));
-            var anyway = new FixJob(submission.with(task -> task.vote.stopIfMissing = false), folder);
+            var anyway = new FixJob(submission.with(task -> task.stopIfMissing = false), folder);
             return follow(runner, anyway.start(runner), folder, timeout);
         }
         return outcome;

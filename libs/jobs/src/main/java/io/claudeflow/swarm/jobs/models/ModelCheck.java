@@ -26,11 +26,6 @@ public record ModelCheck(boolean passed, String message) {
         }
     }
 
-    /** Checks the model of agents. */
-    public static ModelCheck run(HivemindClient hivemind, @Nullable String agentType) throws InterruptedException {
-        return run(hivemind, agentType, null);
-    }
-
     /**
      * @param agentType null: any
      * @param model one of the swarm's {@code languageModels}; null: the agent's own

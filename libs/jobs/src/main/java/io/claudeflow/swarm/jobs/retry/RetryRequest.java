@@ -86,10 +86,7 @@ public record RetryRequest(boolean all, List<String> items, Map<String, String> 
         }
         Usage.require(!all && items.isEmpty() && file == null && check == null && setup == null,
                 "--yes delivers the stored patch, so it does not go with --all, --item, --file, --check or --setup");
-        var patch = JsonNodeFactory.instance.objectNode();
-        patch.withObject("/metadata/annotations")
-                .put(Proof.CONSENT_ANNOTATION, resource.text("status.pullRequest.committedAt"));
-        api.patch(TaskPaths.one(resource.namespace(), resource.name()), patch);
+        api.annotate(TaskPaths.of(resource), Proof.CONSENT_ANNOTATION, resource.text("status.pullRequest.committedAt"));
     }
 
     private String whatRunsAgain(KubeObject task, TaskRetry retry) {

@@ -101,7 +101,7 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         var now = task;
         for (int polls = 0; polls < MAX_POLLS && isCancelled(now) && TaskEnd.of(now).isEmpty(); polls++) {
             Thread.sleep(POLL_INTERVAL);
-            now = new KubeObject(api.get(TaskPaths.one(task.namespace(), task.name())));
+            now = new KubeObject(api.get(TaskPaths.of(task)));
         }
         return now;
     }
@@ -122,7 +122,7 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
 
     /** Removes a field of {@code spec.rerun}, which a later retry with kubectl would inherit. */
     private static void forget(KubeApi api, KubeObject task, String field) {
-        var path = TaskPaths.one(task.namespace(), task.name());
+        var path = TaskPaths.of(task);
         if (api.get(path).at("/spec/rerun").has(field)) {
             var patch = JsonNodeFactory.instance.objectNode();
             patch.withObject("/spec/rerun").putNull(field);
@@ -131,7 +131,7 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
     }
 
     private void rerun(KubeApi api, KubeObject task, @Nullable String copy) throws InterruptedException {
-        var path = TaskPaths.one(task.namespace(), task.name());
+        var path = TaskPaths.of(task);
         int number = task.number("status.rerun", 0) + 1;
         var patch = JsonNodeFactory.instance.objectNode();
         var rerun = patch.putObject("spec")

@@ -79,10 +79,8 @@ public final class JobRunner implements AutoCloseable {
         var where = ready().where();
         try (var api = KubeApi.open(where.target(caller))) {
             var tasks = TaskPaths.all(where.namespaceOr(api.namespace()));
-            return api.get(tasks + KubeApi.query(Map.of("labelSelector", label)))
-                    .path("items")
-                    .valueStream()
-                    .map(KubeObject::new)
+            return api.list(tasks + KubeApi.query(Map.of("labelSelector", label)))
+                    .stream()
                     .filter(task -> TaskEnd.of(task).isEmpty())
                     .map(KubeObject::name)
                     .findFirst();
@@ -97,7 +95,7 @@ public final class JobRunner implements AutoCloseable {
         try (var api = KubeApi.open(target)) {
             var submitted = submission.with(task -> {
                 task.cluster = where.cluster();
-                task.model.names = models;
+                task.models = models;
             }).submit(target, api, where.namespaceOr(api.namespace()), jobs);
             caller.listener().say("task: " + submitted.task().name());
             return submitted;

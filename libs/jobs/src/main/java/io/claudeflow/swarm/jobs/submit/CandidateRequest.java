@@ -49,20 +49,9 @@ public record CandidateRequest(@Nullable Integer candidates, @Nullable String ch
         }
     }
 
-    public Builder toBuilder() {
-        var copy = new Builder();
-        copy.candidates = candidates;
-        copy.check = check;
-        copy.inTurn = inTurn;
-        copy.noPatchReview = noPatchReview;
-        copy.noBaseline = noBaseline;
-        copy.requireProof = requireProof;
-        copy.repairs = repairs;
-        copy.protect = protect;
-        copy.stopIfPassing = stopIfPassing;
-        copy.stopIfMissing = stopIfMissing;
-        copy.swarmChoosesCount = swarmChoosesCount;
-        return copy;
+    CandidateRequest withStopIfMissing(boolean stops) {
+        return new CandidateRequest(candidates, check, inTurn, noPatchReview, noBaseline, requireProof, repairs,
+                protect, stopIfPassing, stops, swarmChoosesCount);
     }
 
     boolean given() {

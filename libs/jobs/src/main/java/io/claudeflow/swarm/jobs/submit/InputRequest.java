@@ -57,16 +57,6 @@ public record InputRequest(List<Path> paths, @Nullable Boolean borrow, List<Path
         }
     }
 
-    public Builder toBuilder() {
-        var copy = new Builder();
-        copy.paths = paths;
-        copy.borrow = borrow;
-        copy.borrowPaths = borrowPaths;
-        copy.variables = variables;
-        copy.confined = confined;
-        return copy;
-    }
-
     /** Throws Invalid if other options need inputs. */
     public boolean given() {
         if (namesPrivate() && (paths.isEmpty() || Boolean.FALSE.equals(borrow))) {

@@ -83,7 +83,7 @@ public record ItemRequest(@Nullable String each, @Nullable Boolean isolate, List
         }
     }
 
-    public Builder toBuilder() {
+    Builder toBuilder() {
         var copy = new Builder();
         copy.each = each;
         copy.isolate = isolate;

@@ -50,18 +50,8 @@ public record ModelRequest(@Nullable String prompt, List<String> names, List<Str
         }
     }
 
-    public Builder toBuilder() {
-        var copy = new Builder();
-        copy.prompt = prompt;
-        copy.names = names;
-        copy.tools = tools;
-        copy.approve = approve;
-        copy.turns = turns;
-        copy.tokens = tokens;
-        copy.maxCost = maxCost;
-        copy.schema = schema;
-        copy.split = split;
-        return copy;
+    ModelRequest withNames(List<String> models) {
+        return new ModelRequest(prompt, models, tools, approve, turns, tokens, maxCost, schema, split);
     }
 
     /** Throws Invalid if the amount cannot be the limit of a task's cost. */

@@ -57,21 +57,6 @@ public record RepositoryRequest(List<String> urls, @Nullable String file, @Nulla
         }
     }
 
-    public Builder toBuilder() {
-        var copy = new Builder();
-        copy.urls = urls;
-        copy.file = file;
-        copy.tokenVariable = tokenVariable;
-        copy.pullRequest = pullRequest;
-        copy.author = author;
-        copy.issueLabel = issueLabel;
-        copy.maintainers = maintainers;
-        copy.reviews = reviews;
-        copy.branches = branches;
-        copy.logs = logs;
-        return copy;
-    }
-
     /** Whether the request names repositories. */
     boolean given() {
         return !urls.isEmpty() || file != null;

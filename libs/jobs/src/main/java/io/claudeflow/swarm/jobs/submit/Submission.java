@@ -94,7 +94,7 @@ public final class Submission {
     }
 
     /** Returns the same submission with changed fields. The text, the schema, the inputs and the repositories are not read again. */
-    public Submission with(Consumer<TaskRequest.Builder> change) {
+    public Submission with(Consumer<TaskRequest.Changes> change) {
         return new Submission(this, request.with(change), caller, share);
     }
 
@@ -209,7 +209,7 @@ public final class Submission {
             throws InterruptedException {
         var listener = caller.listener();
         var running = new RunningTwins(api, listener);
-        var tasks = new Tasks(api, namespace, request.allLabels(), running);
+        var tasks = new Tasks(api, namespace, request.allLabels(), Map.of(), running);
         var clusters = new Clusters(api, namespace);
         var original = request.from() == null ? null : tasks.get(request.from());
         var swarm = original != null && request.cluster() == null

@@ -86,40 +86,6 @@ public record TaskRequest(@Nullable String script, @Nullable String from, @Nulla
         }
     }
 
-    public Builder toBuilder() {
-        var copy = new Builder();
-        copy.script = script;
-        copy.from = from;
-        copy.name = name;
-        copy.namePrefix = namePrefix;
-        copy.job = job;
-        copy.labels = labels;
-        copy.annotations = annotations;
-        copy.model = model.toBuilder();
-        copy.vote = vote.toBuilder();
-        copy.inputs = inputs.toBuilder();
-        copy.items = items.toBuilder();
-        copy.repositories = repositories.toBuilder();
-        copy.alwaysBudgeted = alwaysBudgeted;
-        copy.defaultCost = defaultCost;
-        copy.setup = setup;
-        copy.onExit = onExit;
-        copy.sandbox = sandbox;
-        copy.network = network;
-        copy.execution = execution;
-        copy.cluster = cluster;
-        copy.type = type;
-        copy.capabilities = capabilities;
-        copy.specialization = specialization;
-        copy.parameters = parameters;
-        copy.artifacts = artifacts;
-        copy.timeout = timeout;
-        copy.priority = priority;
-        copy.retries = retries;
-        copy.awaited = awaited;
-        return copy;
-    }
-
     /**
      * Begins the request of a job: a prompt that the caller waits for, that expires, and that has a budget even if {@code tokens} is null.
      *
@@ -136,11 +102,36 @@ public record TaskRequest(@Nullable String script, @Nullable String from, @Nulla
         return request;
     }
 
+    /** The fields that may still change when a {@link Submission} has read the request's files. */
+    public static final class Changes {
+        public @Nullable String name;
+        public Map<String, String> labels;
+        public Map<String, String> annotations;
+        public @Nullable String cluster;
+        public List<String> models;
+        public boolean stopIfMissing;
+        public final ItemRequest.Builder items;
+
+        private Changes(TaskRequest request) {
+            name = request.name;
+            labels = request.labels;
+            annotations = request.annotations;
+            cluster = request.cluster;
+            models = request.model.names();
+            stopIfMissing = request.vote.stopIfMissing();
+            items = request.items.toBuilder();
+        }
+    }
+
     /** Returns a copy of this request with changed fields. */
-    public TaskRequest with(Consumer<Builder> change) {
-        var copy = toBuilder();
-        change.accept(copy);
-        return copy.build();
+    TaskRequest with(Consumer<Changes> change) {
+        var changed = new Changes(this);
+        change.accept(changed);
+        return new TaskRequest(script, from, changed.name, namePrefix, job, changed.labels, changed.annotations,
+                model.withNames(changed.models), vote.withStopIfMissing(changed.stopIfMissing), inputs,
+                changed.items.build(), repositories, alwaysBudgeted, defaultCost, setup, onExit, sandbox, network,
+                execution, changed.cluster, type, capabilities, specialization, parameters, artifacts, timeout,
+                priority, retries, awaited);
     }
 
     /** The {@link #labels}, with the label of a job. */

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.client.connection;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.TaskPaths;
@@ -23,9 +22,7 @@ public record BackupRequests(KubeApi api, String path) {
 
     /** @param value null removes the annotation */
     public void annotate(String name, @Nullable String value) {
-        var patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata").putObject("annotations").put(name, value);
-        api.patch(path, patch);
+        api.annotate(path, name, value);
     }
 
     public KubeObject cluster() {

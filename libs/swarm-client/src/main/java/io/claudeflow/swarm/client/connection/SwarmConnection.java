@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.service.HivemindClient;
+import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.client.service.ServiceClient;
+import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.TaskFinder;
 import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -85,6 +88,21 @@ public final class SwarmConnection {
         return opened.client();
     }
 
+    /** The shared client of the hive-mind. Use it inside {@link #on}. */
+    public HivemindClient hivemind() {
+        return new HivemindClient(client("hivemind"));
+    }
+
+    /** The shared client of the memory. Use it inside {@link #on}. */
+    public MemoryClient memory() {
+        return new MemoryClient(client("memory"));
+    }
+
+    /** Finds a task of this swarm by its name or its UID. */
+    public NamedTask task(String task) throws InterruptedException {
+        return new TaskFinder(api, namespace, (_, path) -> get("hivemind", path)).find(task, name);
+    }
+
     /** Runs the work. If a service does not answer or refuses the token, the next request looks it up again. */
     public <T> T on(Work<T> work, String... services) throws InterruptedException {
         try {
@@ -102,7 +120,7 @@ public final class SwarmConnection {
     }
 
     public JsonNode post(String path, JsonNode body) throws InterruptedException {
-        return on(() -> new HivemindClient(client("hivemind")).post(path, body), "hivemind");
+        return on(() -> hivemind().post(path, body), "hivemind");
     }
 
     /** A client of the hive-mind with the token of an agent. The caller closes it. */

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,9 +48,8 @@ public final class Applier {
             if (dryRun) {
                 query.put("dryRun", "All");
             }
-            var answer = api.exchange("PATCH", path + KubeApi.query(query), APPLY, manifest.json());
-            var object = new KubeObject(answer.body());
-            return new Applied(type, object, verb(before, answer.body()));
+            var after = api.send("PATCH", path + KubeApi.query(query), APPLY, manifest.json());
+            return new Applied(type, new KubeObject(after), verb(before, after));
         } catch (SwarmException e) {
             throw placed(type, manifest, e);
         }
@@ -114,27 +114,14 @@ public final class Applier {
 
     /** Result of an apply. */
     public enum Verb {
-        CREATED("created"),
-        CONFIGURED("configured"),
-        UNCHANGED("unchanged");
-
-        private final String word;
-
-        Verb(String word) {
-            this.word = word;
-        }
-
-        /** The word that kubectl prints. */
-        public String word() {
-            return word;
-        }
+        CREATED, CONFIGURED, UNCHANGED
     }
 
     /** The object after an apply. */
     public record Applied(ResourceType type, KubeObject object, Verb verb) {
         /** The line that kubectl prints: {@code swarmcluster.swarm.claudeflow.io/x created}. */
         public String sentence() {
-            return type.qualifiedSingular() + "/" + object.name() + " " + verb.word();
+            return type.qualifiedSingular() + "/" + object.name() + " " + verb.name().toLowerCase(Locale.ROOT);
         }
     }
 }

@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** The resource types that an API server serves, from aggregated discovery (Kubernetes 1.27 or newer). Immutable. */
-public final class Discovery {
+public record Discovery(List<ResourceType> types) {
     private static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,"
             + "application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList";
 
-    private final List<ResourceType> types;
-
-    Discovery(List<ResourceType> types) {
-        this.types = List.copyOf(types);
+    public Discovery {
+        types = List.copyOf(types);
     }
 
     /** Reads them from the server. */

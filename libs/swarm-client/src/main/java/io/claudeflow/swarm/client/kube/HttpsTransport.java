@@ -78,15 +78,7 @@ final class HttpsTransport implements Transport {
     @Override
     public CompletableFuture<Answer> send(Call call, boolean readWholeBody) {
         var credential = credentials.current();
-        var answer = new CompletableFuture<Answer>();
-        Thread.ofPlatform().daemon().start(() -> {
-            try {
-                answer.complete(exchange(call, readWholeBody, credential));
-            } catch (IOException | RuntimeException e) {
-                answer.completeExceptionally(e);
-            }
-        });
-        return answer;
+        return Transport.inBackground(() -> exchange(call, readWholeBody, credential));
     }
 
     @Override

@@ -39,21 +39,15 @@ public final class KubeApi implements AutoCloseable {
 
     private final Kubeconfig kubeconfig;
     private final Transport transport;
-    private final Map<String, String> variables;
     private final String baseUrl;
-    private final String unreachableMessage;
-    private final String targetOption;
     private final KubeTarget target;
     private @Nullable String person;
 
     private KubeApi(Kubeconfig kubeconfig, KubeTarget target) {
         this.kubeconfig = kubeconfig;
-        this.variables = target.variables();
         this.transport = kubeconfig.socket()
                 .orElseGet(() -> new HttpsTransport(kubeconfig, target.variables(), DEADLINE));
         this.baseUrl = kubeconfig.server();
-        unreachableMessage = target.unreachable();
-        targetOption = target.option();
         this.target = target;
     }
 
@@ -126,7 +120,7 @@ public final class KubeApi implements AutoCloseable {
 
     /** GET in another representation, for example as a Table. */
     public JsonNode get(String path, String accept) {
-        return sendAndParse(call("GET", path, accept, null, null)).body();
+        return sendAndParse(call("GET", path, accept, null, null));
     }
 
     /**
@@ -135,7 +129,7 @@ public final class KubeApi implements AutoCloseable {
      * @param contentType the content type of the body; null means JSON
      */
     public JsonNode send(String method, String path, @Nullable String contentType, JsonNode body) {
-        return exchange(method, path, contentType, body).body();
+        return sendAndParse(call(method, path, PLAIN_JSON, contentType, body));
     }
 
     /** The objects of a collection, read in one request. */
@@ -150,6 +144,17 @@ public final class KubeApi implements AutoCloseable {
     /** Sends a JSON merge patch, and returns the changed object. */
     public KubeObject patch(String path, JsonNode patch) {
         return new KubeObject(send("PATCH", path, "application/merge-patch+json", patch));
+    }
+
+    /**
+     * Sets one annotation, and returns the changed object.
+     *
+     * @param value null removes the annotation
+     */
+    public KubeObject annotate(String path, String name, @Nullable String value) {
+        var patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/metadata/annotations").put(name, value);
+        return patch(path, patch);
     }
 
     /** Requests the deletion of the object with that UID; false if there is no such object. */
@@ -168,11 +173,6 @@ public final class KubeApi implements AutoCloseable {
         }
     }
 
-    /** Like {@link #send}, but with the HTTP status, which tells whether an object was created or changed. */
-    Answer exchange(String method, String path, @Nullable String contentType, JsonNode body) {
-        return sendAndParse(call(method, path, PLAIN_JSON, contentType, body));
-    }
-
     /** Opens a response that continues until either side ends it: a watch or a log. The caller closes it. */
     public InputStream stream(String path, String accept) {
         var answer = sendWithRetries(call("GET", path, accept, null, null), false);
@@ -182,13 +182,13 @@ public final class KubeApi implements AutoCloseable {
         try (var body = answer.body()) {
             throw KubeRefusal.of(answer.status(), text(body));
         } catch (IOException e) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachableMessage, e);
+            throw new SwarmException(ErrorCode.UNAVAILABLE, target.unreachable(), e);
         }
     }
 
     /** Opens a local port that leads to the port of a pod behind a Service. It stays open when this client is closed. */
     public PortForward forward(String namespace, String service, int port, String preferredPod) {
-        var https = transport instanceof HttpsTransport own ? own : new HttpsTransport(kubeconfig, variables, DEADLINE);
+        var https = transport instanceof HttpsTransport own ? own : new HttpsTransport(kubeconfig, target.variables(), DEADLINE);
         return PortForward.open(this, https, namespace, service, port, preferredPod);
     }
 
@@ -211,20 +211,20 @@ public final class KubeApi implements AutoCloseable {
         return encoded.toString();
     }
 
-    private Answer sendAndParse(Transport.Call call) {
+    private JsonNode sendAndParse(Transport.Call call) {
         var answer = sendWithRetries(call, true);
         try (var body = answer.body()) {
             if (answer.status() >= FIRST_FAILURE_STATUS) {
                 throw KubeRefusal.of(answer.status(), text(body));
             }
-            return new Answer(answer.status(), Json.read(body.readAllBytes()));
+            return Json.read(body.readAllBytes());
         } catch (JsonProcessingException e) {
             throw new SwarmException(ErrorCode.INTERNAL,
                     baseUrl + call.path() + " answered something that is not JSON: "
                             + e.getOriginalMessage(),
                     e);
         } catch (IOException e) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachableMessage, e);
+            throw new SwarmException(ErrorCode.UNAVAILABLE, target.unreachable(), e);
         }
     }
 
@@ -271,7 +271,7 @@ public final class KubeApi implements AutoCloseable {
         try {
             body.close();
         } catch (IOException e) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachableMessage, e);
+            throw new SwarmException(ErrorCode.UNAVAILABLE, target.unreachable(), e);
         }
     }
 
@@ -298,7 +298,7 @@ public final class KubeApi implements AutoCloseable {
             if (e.getCause() instanceof SwarmException failure) {
                 throw failure;
             }
-            throw new SwarmException(ErrorCode.UNAVAILABLE, unreachableMessage + reason(e.getCause()), e);
+            throw new SwarmException(ErrorCode.UNAVAILABLE, target.unreachable() + reason(e.getCause()), e);
         } catch (InterruptedException e) {
             throw interrupted(path, e);
         }
@@ -325,12 +325,9 @@ public final class KubeApi implements AutoCloseable {
         transport.close();
     }
 
-    /** A successful response. */
-    record Answer(int status, JsonNode body) {}
-
     /** Returns the command-line options with which another command reaches that namespace of this server. Each option has a leading space. */
     public String selection(String namespace) {
-        return targetOption + (namespace.equals(namespace()) ? "" : " -n " + namespace);
+        return target.option() + (namespace.equals(namespace()) ? "" : " -n " + namespace);
     }
 
     /** Empty if there is no such object. */

@@ -24,6 +24,11 @@ public record KubeObject(JsonNode json) {
         return text("metadata.namespace");
     }
 
+    /** Such as {@code default/small}. */
+    public String qualifiedName() {
+        return namespace() + "/" + name();
+    }
+
     public String kind() {
         return text("kind");
     }
@@ -40,6 +45,12 @@ public record KubeObject(JsonNode json) {
     /** The value as text; empty if it is missing. */
     public String text(String path) {
         return at(path).asText("");
+    }
+
+    /** The value as text; {@code fallback} if it is missing or empty. */
+    public String text(String path, String fallback) {
+        var text = text(path);
+        return text.isEmpty() ? fallback : text;
     }
 
     /** The value as a number; {@code fallback} if it is missing. */

@@ -43,7 +43,6 @@ public record ResourceType(String group, String version, String plural, String s
         return path(namespaced ? namespace : null) + "/" + PercentEncoding.of(name);
     }
 
-    /** Encodes a name without checking it: the API server says what is wrong with it. */
     /** Whether a word on the command line means this type; ignores case. */
     boolean answersTo(String word) {
         return plural.equalsIgnoreCase(word) || singular.equalsIgnoreCase(word) || kind.equalsIgnoreCase(word)

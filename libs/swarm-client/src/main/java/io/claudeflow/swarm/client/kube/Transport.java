@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.client.kube;
 
 import java.io.InputStream;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,19 @@ interface Transport extends AutoCloseable {
      * @param whole completes when the whole body is there, not at its beginning
      */
     CompletableFuture<Answer> send(Call call, boolean whole);
+
+    /** Runs a blocking exchange on a thread of its own, so that the caller can stop waiting for it. */
+    static CompletableFuture<Answer> inBackground(Callable<Answer> exchange) {
+        var answer = new CompletableFuture<Answer>();
+        Thread.ofPlatform().daemon().start(() -> {
+            try {
+                answer.complete(exchange.call());
+            } catch (Exception e) {
+                answer.completeExceptionally(e);
+            }
+        });
+        return answer;
+    }
 
     /** Whether the request after an answer 401 is sent with a new credential. */
     default boolean renewsCredentials() {

@@ -25,15 +25,7 @@ final class UnixSocketTransport implements Transport {
 
     @Override
     public CompletableFuture<Answer> send(Call call, boolean whole) {
-        var answer = new CompletableFuture<Answer>();
-        Thread.ofPlatform().daemon().start(() -> {
-            try {
-                answer.complete(exchange(call, whole));
-            } catch (IOException | RuntimeException e) {
-                answer.completeExceptionally(e);
-            }
-        });
-        return answer;
+        return Transport.inBackground(() -> exchange(call, whole));
     }
 
     private Answer exchange(Call call, boolean whole) throws IOException {

@@ -13,19 +13,12 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Copies pods' logs to the sink. */
-public final class PodLogs {
+public record PodLogs(KubeApi api, LogSink sink) {
     private static final int CHUNK = 1 << 14;
     private static final long LOOK_MILLIS = 500;
-
-    private final KubeApi api;
-    private final LogSink sink;
-
-    public PodLogs(KubeApi api, LogSink sink) {
-        this.api = api;
-        this.sink = sink;
-    }
 
     /** Copies one pod's log unchanged. */
     public void copy(String namespace, String pod, LogRequest request) {
@@ -69,11 +62,11 @@ public final class PodLogs {
     }
 
     /** Reads one pod's log line by line, until its end or until the listener returns false. */
-    void lines(String namespace, String pod, LogRequest request, LineListener listener) {
+    void lines(String namespace, String pod, LogRequest request, Predicate<String> listener) {
         try (var stream = open(namespace, pod, request);
                 var reader = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             for (var line = reader.readLine(); line != null; line = reader.readLine()) {
-                if (!listener.line(line)) {
+                if (!listener.test(line)) {
                     return;
                 }
             }
@@ -97,10 +90,5 @@ public final class PodLogs {
         return wanted != null && containers.contains(wanted)
                 ? wanted
                 : pod.ownContainer("spec.containers").text("name");
-    }
-
-    /** Receives a line; returns whether it wants more. */
-    interface LineListener {
-        boolean line(String line);
     }
 }

@@ -13,16 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Finds pods by name, by their owner or by labels. */
-public final class PodSearch {
-
-    private final KubeApi api;
-    private final String namespace;
-
-    public PodSearch(KubeApi api, String namespace) {
-        this.api = api;
-        this.namespace = namespace;
-    }
-
+public record PodSearch(KubeApi api, String namespace) {
     /** Names of the pods with these labels, sorted. */
     public List<String> labelled(String selector) {
         var pods = api.pods(namespace, selector);

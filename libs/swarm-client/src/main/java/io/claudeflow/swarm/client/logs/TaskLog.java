@@ -194,7 +194,7 @@ public final class TaskLog {
                 }
             }
             Thread.sleep(STATUS_INTERVAL);
-            task = new KubeObject(api.get(TaskPaths.one(first.namespace(), first.name())));
+            task = new KubeObject(api.get(TaskPaths.of(first)));
         }
         return task;
     }

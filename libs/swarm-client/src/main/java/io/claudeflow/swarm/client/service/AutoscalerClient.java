@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.client.service;
 
+import static io.claudeflow.swarm.client.service.ServiceClient.NO_BODY;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.http.PercentEncoding;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,7 @@ public record AutoscalerClient(ServiceClient service) implements AutoCloseable {
     }
 
     public String trace() throws InterruptedException {
-        return new String(service.send("GET", "/v1/trace", Map.of(), new byte[0]).body(), StandardCharsets.UTF_8);
+        return new String(service.send("GET", "/v1/trace", Map.of(), NO_BODY).body(), StandardCharsets.UTF_8);
     }
 
     @Override

@@ -11,16 +11,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Finds the addresses of a SwarmCluster's services, as seen from this machine. */
-public final class Endpoints {
+public record Endpoints(KubeApi api) {
     public static final String CLUSTER_LABEL = "swarm.claudeflow.io/cluster";
     private static final String LOOPBACK = "127.";
     private static final String IN_THE_CLUSTER = ".svc";
-
-    private final KubeApi api;
-
-    public Endpoints(KubeApi api) {
-        this.api = api;
-    }
 
     /** Route to a service: directly to its URL, or by port forwarding through the API server if only pods can resolve its name. */
     public Route route(KubeObject cluster, String service) {

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.client.service;
 
+import static io.claudeflow.swarm.client.service.ServiceClient.NO_BODY;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.http.Json;
 import io.claudeflow.swarm.client.kube.KubeApi;
@@ -8,20 +10,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Client of the hive-mind's HTTP API: requests by path, answers as JSON. */
-public final class HivemindClient implements AutoCloseable {
+public record HivemindClient(ServiceClient service) implements AutoCloseable {
     private static final Map<String, String> HEADERS = Map.of("Content-Type", "application/json");
 
     private static final String PAGE = "500";
 
-    private final ServiceClient service;
-
-    public HivemindClient(ServiceClient service) {
-        this.service = service;
-    }
-
     /** Sends a GET, for example for {@code /v1/topology}. */
     public JsonNode get(String path) throws InterruptedException {
-        return send("GET", path, new byte[0]);
+        return send("GET", path, NO_BODY);
     }
 
     public JsonNode post(String path, JsonNode body) throws InterruptedException {

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.client.service;
 
+import static io.claudeflow.swarm.client.service.ServiceClient.NO_BODY;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -25,23 +27,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Client of the shared memory's HTTP API. Keys have the form {@code NAMESPACE/KEY}. */
-public final class MemoryClient implements AutoCloseable {
+public record MemoryClient(ServiceClient service) implements AutoCloseable {
     /** The most entries that one request reads. */
     public static final int MAX_BATCH = 64;
     private static final int CREATED = 201;
-    private static final byte[] NOTHING = {};
     private static final Map<String, String> CLAIM = Map.of(SpareUploads.CLAIM_HEADER, UUID.randomUUID().toString());
     /** Position from which a watch starts with the existing entries. */
     public static final String BEGINNING = "0";
 
-    private final ServiceClient service;
-
-    public MemoryClient(ServiceClient service) {
-        this.service = service;
-    }
-
     public byte[] get(String key) throws InterruptedException {
-        return service.send("GET", path(key), Map.of(), NOTHING).body();
+        return service.send("GET", path(key), Map.of(), NO_BODY).body();
     }
 
     /** Reads up to {@link #MAX_BATCH} entries of a namespace, and returns those that exist and are text by their keys. */
@@ -80,7 +75,7 @@ public final class MemoryClient implements AutoCloseable {
         for (int known = -1; names.size() > known;) {
             known = names.size();
             var query = KubeApi.query(names.isEmpty() ? Map.of() : Map.of("after", names.getLast()));
-            json(service.send("GET", "/v1/namespaces" + query, Map.of(), NOTHING).body()).path("namespaces")
+            service.get("/v1/namespaces" + query).path("namespaces")
                     .forEach(name -> names.add(name.asText()));
         }
         return names;
@@ -102,7 +97,7 @@ public final class MemoryClient implements AutoCloseable {
     }
 
     public void delete(String key) throws InterruptedException {
-        service.send("DELETE", path(key), Map.of(), NOTHING);
+        service.send("DELETE", path(key), Map.of(), NO_BODY);
     }
 
     /**
@@ -114,7 +109,7 @@ public final class MemoryClient implements AutoCloseable {
             throws InterruptedException {
         var page = new HashMap<>(query);
         do {
-            var answer = json(service.send("GET", path(namespace) + KubeApi.query(page), Map.of(), NOTHING).body());
+            var answer = service.get(path(namespace) + KubeApi.query(page));
             answer.path("entries").forEach(each);
             page.put("cursor", answer.path("cursor").asText());
         } while (!page.get("cursor").isEmpty());
@@ -199,7 +194,7 @@ public final class MemoryClient implements AutoCloseable {
     /** Whether the swarm has an upload. It then stays for the task that this process is about to create, as one does that it stores. */
     public boolean claim(String upload) throws InterruptedException {
         try {
-            service.send("GET", StoredArchive.UPLOADS + "/" + upload, CLAIM, NOTHING);
+            service.send("GET", StoredArchive.UPLOADS + "/" + upload, CLAIM, NO_BODY);
             return true;
         } catch (SwarmException e) {
             if (e.code().equals(ErrorCode.NOT_FOUND)) {
@@ -214,6 +209,6 @@ public final class MemoryClient implements AutoCloseable {
     }
 
     private byte[] artifact(String path) throws InterruptedException {
-        return service.send("GET", path, Map.of(SpareUploads.CLAIM_HEADER, SpareUploads.NO_CLAIM), NOTHING).body();
+        return service.send("GET", path, Map.of(SpareUploads.CLAIM_HEADER, SpareUploads.NO_CLAIM), NO_BODY).body();
     }
 }

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.client.service;
 
+import static io.claudeflow.swarm.client.service.ServiceClient.NO_BODY;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.client.http.Json;
@@ -8,31 +10,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Client of the neural service's HTTP API. Changes return the model as it is then. */
-public final class NeuralClient implements AutoCloseable {
+public record NeuralClient(ServiceClient service) implements AutoCloseable {
     /** The service takes no longer body. */
     public static final int LARGEST_FILE = 16 << 20;
-    private static final byte[] NOTHING = {};
-
-    private final ServiceClient service;
-
-    public NeuralClient(ServiceClient service) {
-        this.service = service;
-    }
 
     public JsonNode list() throws InterruptedException {
-        return send("GET", "/v1/models", NOTHING).path("models");
+        return send("GET", "/v1/models", NO_BODY).path("models");
     }
 
     public JsonNode sync() throws InterruptedException {
-        return send("GET", "/v1/sync", NOTHING);
+        return send("GET", "/v1/sync", NO_BODY);
     }
 
     public JsonNode get(String model) throws InterruptedException {
-        return send("GET", path(1, model), NOTHING);
+        return send("GET", path(1, model), NO_BODY);
     }
 
     public void delete(String model) throws InterruptedException {
-        send("DELETE", path(1, model), NOTHING);
+        send("DELETE", path(1, model), NO_BODY);
     }
 
     public JsonNode push(String model, byte[] file, @Nullable String type, int percent) throws InterruptedException {
@@ -44,7 +39,7 @@ public final class NeuralClient implements AutoCloseable {
 
     public JsonNode rollBack(String model, @Nullable String to) throws InterruptedException {
         return send("POST", path(1, model) + "/rollback" + (to == null ? "" : "?to=" + PercentEncoding.of(to)),
-                NOTHING);
+                NO_BODY);
     }
 
     public JsonNode train(String model, JsonNode request) throws InterruptedException {
@@ -53,13 +48,13 @@ public final class NeuralClient implements AutoCloseable {
 
     /** @param verb {@code pause} or {@code resume} */
     public JsonNode control(String model, String verb) throws InterruptedException {
-        return send("POST", path(1, model) + "/training/" + verb, NOTHING);
+        return send("POST", path(1, model) + "/training/" + verb, NO_BODY);
     }
 
     /** @param input a whole request, or the values of the first input; a single row or column needs no inner lists */
     public JsonNode infer(String model, JsonNode input) throws InterruptedException {
         var request = input;
-        if (!input.isObject() && send("GET", path(2, model), NOTHING).at("/inputs/0") instanceof ObjectNode tensor) {
+        if (!input.isObject() && send("GET", path(2, model), NO_BODY).at("/inputs/0") instanceof ObjectNode tensor) {
             int rank = tensor.path("shape").size();
             boolean column = rank == 2 && tensor.at("/shape/1").asInt() == 1;
             var shape = tensor.putArray("shape");

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** HTTP client of one service, with a token for it. Refusals become {@link SwarmException}s with the service's message. */
 public final class ServiceClient implements AutoCloseable {
+    static final byte[] NO_BODY = {};
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
     private static final int CONNECT_MILLIS = 10_000;
@@ -168,7 +169,12 @@ public final class ServiceClient implements AutoCloseable {
 
     /** Sends a GET, and reads the answer as JSON. */
     public JsonNode get(String path) throws InterruptedException {
-        return json("the " + service, send("GET", path, Map.of(), new byte[0]).body());
+        return call("GET", path, NO_BODY);
+    }
+
+    /** Sends a request without further headers, and reads the answer as JSON. */
+    JsonNode call(String method, String path, byte[] body) throws InterruptedException {
+        return json("the " + service, send(method, path, Map.of(), body).body());
     }
 
     /** When the service's certificate expires; empty if it uses no TLS. */

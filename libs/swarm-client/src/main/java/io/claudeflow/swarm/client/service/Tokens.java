@@ -10,15 +10,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Requests tokens for the services of one SwarmCluster from the API server. */
-public final class Tokens {
-    private final KubeApi api;
-    private final KubeObject cluster;
-
-    public Tokens(KubeApi api, KubeObject cluster) {
-        this.api = api;
-        this.cluster = cluster;
-    }
-
+public record Tokens(KubeApi api, KubeObject cluster) {
     /** @param agent name of the agent that the token is for; null: for a person */
     public String mint(@Nullable String agent, Duration good) {
         var request = JsonNodeFactory.instance.objectNode();

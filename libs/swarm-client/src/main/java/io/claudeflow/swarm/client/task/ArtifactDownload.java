@@ -22,16 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Unpacks the artifacts of a task into a folder, and shows the progress. One download, on one thread. */
-public final class ArtifactDownload {
+public record ArtifactDownload(MemoryClient memory, Listener listener) {
     private static final long MAX_ZIP_BYTES = 64L << 20;
-
-    private final MemoryClient memory;
-    private final Listener listener;
-
-    public ArtifactDownload(MemoryClient memory, Listener listener) {
-        this.memory = memory;
-        this.listener = listener;
-    }
 
     /** @param written is given each file, relative to the folder */
     public void run(NamedTask task, Path folder, Consumer<Path> written) throws IOException, InterruptedException {
@@ -93,5 +85,4 @@ public final class ArtifactDownload {
                                     found.bytes()));
         }
     }
-
 }

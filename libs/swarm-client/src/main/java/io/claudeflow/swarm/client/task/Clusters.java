@@ -13,15 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Selects a SwarmCluster of one namespace. A swarm of another release is refused, because the command and the swarm would misread each other. */
-public final class Clusters {
-    private final KubeApi api;
-    private final String namespace;
-
-    public Clusters(KubeApi api, String namespace) {
-        this.api = api;
-        this.namespace = namespace;
-    }
-
+public record Clusters(KubeApi api, String namespace) {
     /** The named cluster, or the only one; otherwise throws an exception that says what to do. */
     public KubeObject choose(@Nullable String wanted) {
         return requireThisRelease(choose(list(), wanted));

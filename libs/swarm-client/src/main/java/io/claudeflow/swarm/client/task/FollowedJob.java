@@ -128,7 +128,7 @@ final class FollowedJob {
 
     private void send(ObjectNode patch) {
         try {
-            task = api.patch(TaskPaths.one(task.namespace(), task.name()), patch);
+            task = api.patch(TaskPaths.of(task), patch);
         } catch (SwarmException e) {
             // The right to read a task is enough to wait for it.
             if (!e.code().equals(ErrorCode.FORBIDDEN) || patch.has("spec")) {

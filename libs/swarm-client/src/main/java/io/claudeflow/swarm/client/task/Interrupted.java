@@ -26,7 +26,7 @@ public final class Interrupted {
 
     /** Whether a command has waited for the task, and has not lived to hand over its result. */
     public static boolean isUndelivered(KubeObject task) {
-        return task.map("metadata.annotations").containsKey(Interruption.GENERATION) || Waiters.any(task);
+        return task.map("metadata.annotations").containsKey(Interruption.GENERATION) || !Waiters.keys(task).isEmpty();
     }
 
     /** Whether a command has lately said that it waits for the task. */
@@ -50,7 +50,7 @@ public final class Interrupted {
         patch.withObject("/metadata/annotations")
                 .put(Interruption.GENERATION, Long.toString(generation(task) + 1))
                 .put(Interruption.TIME, Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
-        return api.patch(TaskPaths.one(task.namespace(), task.name()), patch);
+        return api.patch(TaskPaths.of(task), patch);
     }
 
     /** Adds to a merge patch what resumes the task if it is interrupted, and what removes the annotations in any case. */

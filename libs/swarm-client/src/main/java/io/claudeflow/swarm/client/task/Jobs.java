@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.client.task;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
@@ -37,9 +36,7 @@ public final class Jobs {
                 if (!finished.isEmpty()) {
                     // The clock of this machine may be behind that of the swarm.
                     var time = Collections.max(List.of(Instant.now(), Instant.parse(finished)));
-                    var patch = JsonNodeFactory.instance.objectNode();
-                    patch.withObject("/metadata/annotations").put(JobLabel.COLLECTED, time.toString());
-                    api.patch(TaskPaths.one(part.namespace(), part.name()), patch);
+                    api.annotate(TaskPaths.of(part), JobLabel.COLLECTED, time.toString());
                 }
             }
         } catch (SwarmException notRecorded) {

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.client.task;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.mesh.memory.TaskData;
@@ -60,9 +59,7 @@ public record TablePart(String table, int number, int count) {
     /** Notes on one part that no further part of its table is to be submitted, or takes that back. */
     public static void markCancelled(KubeApi api, KubeObject task, boolean cancelled) {
         if (task.map("metadata.annotations").containsKey(CANCELLED) != cancelled) {
-            var patch = JsonNodeFactory.instance.objectNode();
-            patch.withObject("/metadata/annotations").put(CANCELLED, cancelled ? "true" : null);
-            api.patch(TaskPaths.one(task.namespace(), task.name()), patch);
+            api.annotate(TaskPaths.of(task), CANCELLED, cancelled ? "true" : null);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.client.task;
 
+import io.claudeflow.swarm.client.kube.KubeObject;
+
 /** API paths of SwarmTasks and the other three kinds. */
 public final class TaskPaths {
     private static final String ROOT = "apis/swarm.claudeflow.io/v1alpha1/namespaces/";
@@ -19,6 +21,11 @@ public final class TaskPaths {
     /** One task. */
     public static String one(String namespace, String name) {
         return all(namespace) + "/" + name;
+    }
+
+    /** The task itself. */
+    public static String of(KubeObject task) {
+        return one(task.namespace(), task.name());
     }
 
     /** All clusters of a namespace. */

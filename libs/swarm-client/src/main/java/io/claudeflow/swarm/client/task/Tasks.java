@@ -19,37 +19,18 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, changes and deletes SwarmTasks of one namespace. */
-public final class Tasks {
+/**
+ * Creates, changes and deletes SwarmTasks of one namespace.
+ *
+ * @param labels for the tasks that it creates
+ * @param twins null: it creates a task even if an equal one runs
+ */
+public record Tasks(KubeApi api, String namespace, Map<String, String> labels, Map<String, String> annotations,
+        @Nullable RunningTwins twins) {
     private static final String LABEL_EVENT = "swarm.claudeflow.io/label-event";
 
-    private final KubeApi api;
-    private final String namespace;
-    private final Map<String, String> labels;
-    private final Map<String, String> annotations;
-    private final @Nullable RunningTwins twins;
-
     public Tasks(KubeApi api, String namespace) {
-        this(api, namespace, Map.of());
-    }
-
-    /** @param labels for the tasks that it creates */
-    public Tasks(KubeApi api, String namespace, Map<String, String> labels) {
-        this(api, namespace, labels, null);
-    }
-
-    /** @param twins null: it creates a task even if an equal one runs */
-    public Tasks(KubeApi api, String namespace, Map<String, String> labels, @Nullable RunningTwins twins) {
-        this(api, namespace, labels, Map.of(), twins);
-    }
-
-    private Tasks(KubeApi api, String namespace, Map<String, String> labels, Map<String, String> annotations,
-            @Nullable RunningTwins twins) {
-        this.annotations = annotations;
-        this.twins = twins;
-        this.labels = labels;
-        this.api = api;
-        this.namespace = namespace;
+        this(api, namespace, Map.of(), Map.of(), null);
     }
 
     /** Returns a client that gives these annotations to a task that it creates, or to the running one that takes its place. */
@@ -162,7 +143,6 @@ public final class Tasks {
         if (!draft.script().isEmpty()) {
             step.put("task", draft.script()).put("executor", draft.tools() == null ? "shell" : "llm");
         }
-
     }
 
     /** The spec as the task has last run, without what concerns only that one task. */
@@ -243,14 +223,12 @@ public final class Tasks {
             spec.put("executor", "llm");
             draft.tools().forEach(spec.putArray("tools")::add);
         }
-        text(spec, "clusterRef", draft.cluster());
-        text(spec, "agentType", draft.agentType());
-        text(spec, "timeout", draft.timeout());
+        spec.put("clusterRef", draft.cluster()).put("agentType", draft.agentType()).put("timeout", draft.timeout());
         var priority = draft.priority();
         if (priority != null && priority.matches("[0-9]{1,9}")) {
             spec.put("priority", Integer.parseInt(priority));
         } else {
-            text(spec, "priority", priority);
+            spec.put("priority", priority);
         }
         if (draft.retries() >= 0) {
             spec.putObject("retries").put("limit", draft.retries());
@@ -261,13 +239,8 @@ public final class Tasks {
         if (!draft.parameters().isEmpty()) {
             draft.parameters().forEach(spec.putObject("parameters")::put);
         }
+        spec.removeNulls();
         return task;
-    }
-
-    private static void text(ObjectNode object, String field, @Nullable String value) {
-        if (value != null) {
-            object.put(field, value);
-        }
     }
 
     /** The SwarmTask with that name or UID; empty if there is none. */

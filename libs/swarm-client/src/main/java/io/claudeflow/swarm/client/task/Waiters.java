@@ -31,10 +31,6 @@ final class Waiters {
         return Instant.now().plus(LEASE).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    static boolean any(KubeObject task) {
-        return !keys(task).isEmpty();
-    }
-
     static List<String> keys(KubeObject task) {
         return task.map("metadata.annotations").keySet().stream().filter(key -> key.startsWith(PREFIX)).toList();
     }

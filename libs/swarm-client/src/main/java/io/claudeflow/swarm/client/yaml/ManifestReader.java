@@ -22,18 +22,12 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Reads manifests from files, folders and standard input. Errors name file and line; a file with an error yields no objects. */
-public final class ManifestReader {
+public record ManifestReader(Caller caller) {
     /** File name that stands for standard input. */
     public static final String STANDARD_INPUT = "-";
 
     private static final int MAX_BYTES = 16 << 20;
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Zs}\\u200B&&[^ ]]");
-
-    private final Caller caller;
-
-    public ManifestReader(Caller caller) {
-        this.caller = caller;
-    }
 
     /** Reads the objects of these files, in order; a folder stands for its .yaml, .yml and .json files, sorted by name. */
     public List<Manifest> read(List<String> files) {

@@ -15,7 +15,13 @@ public final class InputOptions {
     @Option(names = "--confined", hidden = true, description = "Borrow nothing from above the current folder unless it is named.")
     private boolean confined;
 
-    public InputRequest request() {
-        return new InputRequest(paths, borrowed.borrow, borrowed.named.paths, borrowed.named.variables, confined);
+    public InputRequest.Builder request() {
+        var request = new InputRequest.Builder();
+        request.paths = paths;
+        request.borrow = borrowed.borrow;
+        request.borrowPaths = borrowed.named.paths;
+        request.variables = borrowed.named.variables;
+        request.confined = confined;
+        return request;
     }
 }

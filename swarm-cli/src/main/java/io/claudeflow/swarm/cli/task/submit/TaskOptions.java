@@ -86,7 +86,7 @@ final class TaskOptions {
         request.priority = priority;
         request.retries = retries;
         request.awaited = wait;
-        request.inputs = inputs.request().toBuilder();
+        request.inputs = inputs.request();
         patch.fill(request);
         items.fill(request.items);
         request.items.output = table.output.file;

@@ -45,7 +45,7 @@ public record PartSource(JobSwarm swarm, Submission question, TableItems all, St
         try {
             return question.with(request -> {
                 request.cluster = swarm.cluster().name();
-                request.model.names = models;
+                request.models = models;
             })
                     .asPart(items(number), place, budget)
                     .submit(swarm.target(), swarm.api(), swarm.namespace(), swarm.jobs())

@@ -116,7 +116,7 @@ public record TableBudget(TaskBudget total) {
             patch.withObject("/spec/budget")
                     .put("tokens", share.tokens() == null ? null : (Long) Math.max(1, share.tokens()))
                     .put("cost", share.cost() == null ? null : share.cost().max(ModelRequest.LEAST_COST));
-            changed.add(api.patch(TaskPaths.one(task.namespace(), task.name()), patch));
+            changed.add(api.patch(TaskPaths.of(task), patch));
         }
         return changed;
     }

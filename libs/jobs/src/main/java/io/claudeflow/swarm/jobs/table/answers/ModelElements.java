@@ -39,12 +39,22 @@ public final class ModelElements {
      * list.
      */
     public String at(String pointer) {
+        if (pointer.isEmpty()) {
+            return "";
+        }
         var lines = new StringJoiner("\n");
-        walk(pointer, (step, passed, element) -> {
-            if (element != null) {
+        var node = answer();
+        var passed = "";
+        for (var rest = JsonPointer.compile(pointer); !rest.matches(); rest = rest.tail()) {
+            passed += AnswerPart.step(rest.getMatchingProperty());
+            if (node.isArray()) {
+                var element = node.path(rest.getMatchingIndex());
                 lines.add(namesByPointer.computeIfAbsent(passed, _ -> canonical(element).toString()));
+                node = element;
+            } else {
+                node = node.path(rest.getMatchingProperty());
             }
-        });
+        }
         return lines.toString();
     }
 
@@ -56,33 +66,6 @@ public final class ModelElements {
     private static Stream<JsonNode> elementsIn(JsonNode value) {
         return Stream.concat(value.isArray() ? value.valueStream() : Stream.empty(),
                 value.valueStream().flatMap(ModelElements::elementsIn));
-    }
-
-    /** Puts a star in place of each index of an array. */
-    public String pathOf(String pointer) {
-        var path = new StringBuilder();
-        walk(pointer, (step, _, element) -> path.append(element == null ? step : "/*"));
-        return path.toString();
-    }
-
-    private interface Visitor {
-        /** @param element null if the step leads to a field */
-        void visit(String step, String passed, @Nullable JsonNode element);
-    }
-
-    private void walk(String pointer, Visitor visitor) {
-        if (pointer.isEmpty()) {
-            return;
-        }
-        var node = answer();
-        var passed = "";
-        for (var rest = JsonPointer.compile(pointer); !rest.matches(); rest = rest.tail()) {
-            var step = AnswerPart.step(rest.getMatchingProperty());
-            boolean isIndex = node.isArray();
-            passed += step;
-            node = isIndex ? node.path(rest.getMatchingIndex()) : node.path(rest.getMatchingProperty());
-            visitor.visit(step, passed, isIndex ? node : null);
-        }
     }
 
     private JsonNode answer() {
