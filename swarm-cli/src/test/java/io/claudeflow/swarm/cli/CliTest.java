@@ -36,6 +36,17 @@ class CliTest {
     }
 
     @Test
+    void aCommandThatIsAMethodGetsTheArgumentsBetweenAndAfterItsMixins() {
+        fails(2, "swarm: give either a VALUE or --file FILE, not both", "memory", "put", "a/b", "1", "-f", "x");
+        fails(2, "swarm: x.onnx cannot be read: there is no such file", "model", "push", "m", "x.onnx", "-n", "other");
+        fails(2, "swarm: t.csv cannot be read: there is no such file", "autoscale", "simulate", "--delay", "1s",
+                "--decimal", "point", "--trace", "t.csv");
+        fails(2, "swarm: 'a!' is not the id of a backup; see: swarm backup list", "backup", "delete", "a", "a!");
+        fails(2, "swarm: --runbook-url cannot contain {{", "monitoring", "rules", "--runbook-url", "{{");
+        fails(2, "swarm: name a decision's id, or a file with -f", "decision", "recount", "--export");
+    }
+
+    @Test
     void wrongWordsAreOneSentenceAndExitCode2() {
         fails(2, "swarm: there is no command 'gett'; did you mean get?; see: swarm --help", "gett");
         fails(2, "swarm: there is no option '--foo'; see: swarm get --help", "get", "pods", "--foo");
