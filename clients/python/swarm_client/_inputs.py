@@ -92,14 +92,17 @@ class Scan:
 
 
 def rules_of(folder: Path, *names: str) -> Rules:
-    return [(folder, GitIgnoreSpec.from_lines(decode((folder / name).read_bytes()).splitlines())) for name in names if (folder / name).is_file()]
+    return [(folder, GitIgnoreSpec.from_lines(read_rules(folder / name))) for name in names if (folder / name).is_file()]
 
 
-def decode(saved: bytes) -> str:
-    """PowerShell writes UTF-16."""
-    if saved.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return saved.decode("utf-16", "replace")
-    return saved.decode({0: "utf-16-be", 1: "utf-16-le"}.get(saved.find(0), "utf-8-sig"), "replace")
+def read_rules(file: Path) -> list[str]:
+    """Reads UTF-8, or UTF-16 after its byte-order mark, as PowerShell writes it. The command reads these files in the same way."""
+    saved = file.read_bytes()
+    text = saved.decode("utf-16" if saved.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig", "replace")
+    # A rule with zero bytes matches nothing, and the files that the user wants to hold back would be sent.
+    if file.name == ".swarmignore" and "\0" in text:
+        raise ValueError(f"{file}: it has zero bytes, so it is binary, or some of it is UTF-16 without a byte-order mark. Save it as UTF-8")
+    return text.splitlines()
 
 
 def ignores(rules: Rules, path: Path) -> bool | None:

@@ -73,6 +73,14 @@ with warnings.catch_warnings(record=True) as caught:
     assert swarm.run("LC_ALL=C ls -A project", inputs="project", borrow=False).split() == [".env.example", ".gitignore", ".swarmignore"]
 assert "tracked.log" in str(caught[0].message)
 
+Path("unmarked").mkdir()
+Path("unmarked/.swarmignore").write_text("notes\r\n", "utf-16-le")
+try:
+    listing = swarm.run("ls -A unmarked", inputs="unmarked", borrow=False)
+except ValueError as unreadable:
+    listing = str(unreadable)
+assert "without a byte-order mark" in listing, listing
+
 os.environ["SHOP_REGION"] = "north-east"
 on_cluster = not subprocess.check_output(["swarm", "task", "borrow", "--input=project"], stderr=subprocess.DEVNULL)
 try:
