@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.forges.adapter;
 
 import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,7 @@ final class Account {
 
     private final String id = UUID.randomUUID().toString();
     private final Duration writeInterval;
-    private final LruCache<Long, Boolean> bots = new LruCache<>(MAX_KNOWN_USERS, _ -> 1);
+    private final LruCache<Long, Boolean> bots = new LruCache<>(MAX_KNOWN_USERS);
     private long pausedUntil = System.nanoTime();
     private long nextWrite = System.nanoTime();
     private volatile @Nullable String user;

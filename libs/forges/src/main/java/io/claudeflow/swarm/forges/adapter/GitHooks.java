@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.forges.adapter;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.claudeflow.swarm.forges.Branches.Hooks;
 import io.claudeflow.swarm.forges.ForgeException;
 import java.io.IOException;
@@ -67,7 +65,7 @@ record GitHooks(EditedTree tree, GitAttributes.Server server) {
         }
         var manifest = file("package.json");
         if (manifest != null && manifest.is(FileMode.REGULAR_FILE)) {
-            var json = parsed(server.content(manifest.id()));
+            var json = Reply.parse(server.content(manifest.id()));
             PACKAGE_FIELDS.stream()
                     .filter(json::has)
                     .forEach(field -> found.add(new Hooks(field, "package.json", "")));
@@ -94,14 +92,6 @@ record GitHooks(EditedTree tree, GitAttributes.Server server) {
             return tree.find(path);
         } catch (ForgeException inSubmodule) {
             return null;
-        }
-    }
-
-    private static JsonNode parsed(byte[] content) {
-        try {
-            return Reply.JSON.readTree(content);
-        } catch (IOException invalid) {
-            return MissingNode.getInstance();
         }
     }
 }

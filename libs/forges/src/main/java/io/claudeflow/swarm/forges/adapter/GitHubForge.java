@@ -16,28 +16,16 @@ import java.util.stream.Stream;
 
 /** A repository on github.com or on GitHub Enterprise Server. */
 final class GitHubForge extends RestForge {
-    static final String OPEN_PULLS = "/pulls?per_page=100&state=open";
-
     /** Its parameter is {@code issue} or {@code pullRequest}. */
     private static final String LAST_EDIT = "query($owner: String!, $name: String!, $number: Int!) {"
             + " repository(owner: $owner, name: $name) { item: %s(number: $number) { lastEditedAt } } }";
 
-    private final RestApi server;
-    private final RestApi repository;
-    private final RestApi pulls;
-    private final RestApi issues;
-    private final Account account;
-    private final String name;
-
     /** @param name {@code OWNER/REPOSITORY} */
-    GitHubForge(RestApi api, GitBranches branches, Account account, String name) {
-        super(branches);
-        this.server = api.below("", "a user, or an installation of a GitHub App");
-        this.repository = api.below("/repos/" + name, "access to this repository (classic: the scope repo)");
-        this.pulls = repository.below("", "the permission Pull requests: write (classic: the scope repo)");
-        this.issues = repository.below("", "the permission Issues: write (classic: the scope repo)");
-        this.account = account;
-        this.name = name;
+    GitHubForge(RestApi api, GitBranches branches, String name) {
+        super(api.below("", "a user, or an installation of a GitHub App"),
+                api.below("/repos/" + name, "access to this repository (classic: the scope repo)"),
+                "the permission Pull requests: write (classic: the scope repo)",
+                "the permission Issues: write (classic: the scope repo)", name, branches);
     }
 
     @Override
@@ -57,7 +45,7 @@ final class GitHubForge extends RestForge {
         } catch (ForgeException e) {
             throw withResourceOwner(e);
         }
-        checkNotEmpty(name, json);
+        checkNotEmpty(json);
         // A classic token that may push has all other rights. The rights of a fine-grained one can only be tried.
         if (reply.header("x-oauth-scopes").orElse("").isBlank()) {
             pulls.checkMayPost("/pulls");
@@ -89,18 +77,13 @@ final class GitHubForge extends RestForge {
     }
 
     @Override
-    public String defaultBranch() {
-        return text(repository.get(""), "/default_branch");
-    }
-
-    @Override
     public List<BranchRule> rules(String branch) {
         return new GitHubRules(this, repository, branch).rules();
     }
 
     @Override
     public Reviews reviews() {
-        return new GitHubReviews(this, repository, pulls);
+        return new GitHubReviews(this);
     }
 
     @Override
@@ -114,13 +97,12 @@ final class GitHubForge extends RestForge {
     }
 
     @Override
-    public int countOpenPullRequests(String branchPrefix) {
-        return count(pulls, OPEN_PULLS,
-                pull -> !ownBranch(pull).isEmpty() && ownBranch(pull).startsWith(branchPrefix));
+    String openPullsPath() {
+        return "/pulls?per_page=100&state=open";
     }
 
-    /** Empty for a pull request from a fork. */
-    static String ownBranch(JsonNode pull) {
+    @Override
+    String ownBranch(JsonNode pull) {
         return pull.at("/head/repo/id").equals(pull.at("/base/repo/id")) ? text(pull, "/head/ref") : "";
     }
 
@@ -147,11 +129,6 @@ final class GitHubForge extends RestForge {
     }
 
     @Override
-    JsonNode created(Reply reply) {
-        return pulls.json(reply);
-    }
-
-    @Override
     JsonNode addLabels(long pullRequest, List<String> labels) {
         return pulls.write("POST", "/issues/" + pullRequest + "/labels", Map.of("labels", labels));
     }
@@ -162,16 +139,6 @@ final class GitHubForge extends RestForge {
         return new PullRequest(json.path("number").asLong(), text(json, "/html_url"),
                 text(json, "/state").equals("open") ? PullRequest.State.OPEN : ended,
                 text(json, "/base/ref"), text(json, "/head/sha"), text(json, "/body"));
-    }
-
-    @Override
-    public void describe(long pullRequest, String description) {
-        var _ = pulls.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description));
-    }
-
-    @Override
-    public void close(long pullRequest, String description) {
-        var _ = pulls.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description, "state", "closed"));
     }
 
     @Override
@@ -250,8 +217,9 @@ final class GitHubForge extends RestForge {
     }
 
     /** The token of a GitHub App has no user in the REST API. GraphQL names the app's bot, which stays the same when the token is renewed. */
-    private String ownUser() {
-        return account.user(() -> {
+    @Override
+    String ownUser() {
+        return server.client().account().user(() -> {
             var reply = server.read("/user");
             var id = reply.status() == 403
                     ? text(server.query(graphQlUrl(), "query { viewer { databaseId } }", Map.of()),
@@ -261,15 +229,5 @@ final class GitHubForge extends RestForge {
                     "GitHub does not say whose token this is, so the swarm could not recognise its own comments; use another token");
             return id;
         });
-    }
-
-    @Override
-    public void comment(long issue, String text) {
-        var _ = issues.write("POST", "/issues/" + issue + "/comments", Map.of("body", text));
-    }
-
-    @Override
-    public void editComment(long issue, long comment, String text) {
-        var _ = issues.write("PATCH", "/issues/comments/" + comment, Map.of("body", text));
     }
 }

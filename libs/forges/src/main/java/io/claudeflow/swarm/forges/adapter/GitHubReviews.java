@@ -6,8 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.forges.ForgeException;
-import io.claudeflow.swarm.forges.JobLog;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
@@ -19,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The pull requests of a repository on GitHub. */
-final class GitHubReviews extends RestReviews {
+final class GitHubReviews extends RestReviews<GitHubForge> {
     private static final Map<String, Verdict> VERDICTS = Map.of("APPROVED", Verdict.APPROVE, "CHANGES_REQUESTED",
             Verdict.REQUEST_CHANGES, "COMMENTED", Verdict.COMMENT, "DISMISSED", Verdict.WITHDRAWN);
     /** Only GraphQL says whether a thread is resolved. The REST API has the comments, and links each reply to the first one of its thread. */
@@ -34,35 +32,19 @@ final class GitHubReviews extends RestReviews {
             }""";
     private static final int MAX_THREAD_PAGES = 100;
 
-    private final GitHubForge forge;
-    private final RestApi repository;
-    private final RestApi pulls;
-
-    GitHubReviews(GitHubForge forge, RestApi repository, RestApi pulls) {
+    GitHubReviews(GitHubForge forge) {
         super(forge);
-        this.forge = forge;
-        this.repository = repository;
-        this.pulls = pulls;
     }
 
     @Override
-    public List<Pull> open() {
-        return oldestFirst(pulls.list(GitHubForge.OPEN_PULLS).stream().map(this::pull));
-    }
-
-    @Override
-    public Optional<Pull> find(long number) {
-        return pulls.getIfPresent("/pulls/" + number).map(this::pull);
-    }
-
-    private Pull pull(JsonNode json) {
+    Pull pull(JsonNode json) {
         var author = forge.author(json.path("user"));
-        return pull(json, author.name(), author.own(), text(json, "/head/ref"), GitHubForge.ownBranch(json).isEmpty());
+        return pull(json, author.name(), author.own(), text(json, "/head/ref"));
     }
 
     @Override
     public Conflict conflict(long number) {
-        var mergeable = pulls.get("/pulls/" + number).path("mergeable");
+        var mergeable = forge.pulls.get("/pulls/" + number).path("mergeable");
         if (!mergeable.isBoolean()) {
             return Conflict.NOT_YET_KNOWN;
         }
@@ -71,12 +53,12 @@ final class GitHubReviews extends RestReviews {
 
     @Override
     public boolean isProtected(String branch) {
-        return new GitHubRules(forge, repository, branch).isProtected();
+        return new GitHubRules(forge, forge.repository, branch).isProtected();
     }
 
     @Override
     Optional<Event> labelEvent(long number, String label) {
-        return GitHubForge.lastLabeling(GitHubForge.events(pulls, number), label).map(set -> labelEvent(set, "actor"));
+        return GitHubForge.lastLabeling(GitHubForge.events(forge.pulls, number), label).map(set -> labelEvent(set, "actor"));
     }
 
     @Override
@@ -97,7 +79,7 @@ final class GitHubReviews extends RestReviews {
 
     /** A dismissed review loses its verdict, which only the event still has. */
     private List<Long> dismissedApprovals(long number) {
-        return GitHubForge.events(pulls, number)
+        return GitHubForge.events(forge.pulls, number)
                 .stream()
                 .filter(event -> text(event, "/dismissed_review/state").equalsIgnoreCase("approved"))
                 .map(event -> event.at("/dismissed_review/review_id").asLong())
@@ -105,12 +87,12 @@ final class GitHubReviews extends RestReviews {
     }
 
     private Stream<JsonNode> allReviews(long number) {
-        return pulls.list("/pulls/" + number + "/reviews?per_page=100").stream();
+        return forge.pulls.list("/pulls/" + number + "/reviews?per_page=100").stream();
     }
 
     @Override
     List<Remark> threads(long number) {
-        var comments = pulls.list("/pulls/" + number + "/comments?per_page=100");
+        var comments = forge.pulls.list("/pulls/" + number + "/comments?per_page=100");
         if (comments.isEmpty()) {
             return List.of();
         }
@@ -136,7 +118,7 @@ final class GitHubReviews extends RestReviews {
         var resolved = new HashSet<Long>();
         Map<String, ?> variables = Map.of("number", number);
         for (int page = 0; page < MAX_THREAD_PAGES; page++) {
-            var threads = forge.query(pulls, THREADS, variables).at("/repository/pullRequest/reviewThreads");
+            var threads = forge.query(forge.pulls, THREADS, variables).at("/repository/pullRequest/reviewThreads");
             threads.path("nodes")
                     .valueStream()
                     .filter(thread -> thread.path("isResolved").asBoolean())
@@ -177,7 +159,7 @@ final class GitHubReviews extends RestReviews {
     /** A file of more than 1 MB comes without its content. */
     @Override
     MovedLines.Content file(String commit, String path) {
-        return repository.getIfPresent("/contents/" + encodePath(path) + "?ref=" + commit)
+        return forge.repository.getIfPresent("/contents/" + encodePath(path) + "?ref=" + commit)
                 .map(json -> text(json, "/encoding").equals("base64")
                         ? new MovedLines.Content(
                                 new String(Base64.getMimeDecoder().decode(text(json, "/content")), UTF_8), false)
@@ -187,18 +169,13 @@ final class GitHubReviews extends RestReviews {
 
     @Override
     public Checks failedChecks(Pull pull) {
-        return new GitHubChecks(repository, pull.tip()).failed();
-    }
-
-    @Override
-    public JobLog log(long job, int maxBytes, Duration timeout) {
-        return new LogDownload(repository, "/actions/jobs/" + job + "/logs").read(maxBytes, timeout);
+        return new GitHubChecks(forge.repository, pull.tip()).failed();
     }
 
     /** GitHub refuses to send a large diff as a whole, but lists its files. */
     @Override
     public Diff diff(long number, int maxBytes) {
-        return join(pulls, "/pulls/" + number + "/files?per_page=100", maxBytes, file -> {
+        return join(forge.pulls, "/pulls/" + number + "/files?per_page=100", maxBytes, file -> {
             var path = text(file, "/filename");
             var status = text(file, "/status");
             return new FileDiff(file.path("previous_filename").asText(path), path, status.equals("added"),
@@ -209,14 +186,14 @@ final class GitHubReviews extends RestReviews {
 
     @Override
     public boolean isEditedSince(long number, Instant since) {
-        return forge.isEdited(pulls, "pullRequest", number, GitHubForge.events(pulls, number), since);
+        return forge.isEdited(forge.pulls, "pullRequest", number, GitHubForge.events(forge.pulls, number), since);
     }
 
     @Override
     public void removeLabel(long number, String label) {
-        RestForge.labelNames(pulls.get("/pulls/" + number).path("labels"))
+        RestForge.labelNames(forge.pulls.get("/pulls/" + number).path("labels"))
                 .stream()
                 .filter(label::equalsIgnoreCase)
-                .forEach(present -> pulls.delete("/issues/" + number + "/labels/" + RestApi.encode(present)));
+                .forEach(present -> forge.pulls.delete("/issues/" + number + "/labels/" + RestApi.encode(present)));
     }
 }

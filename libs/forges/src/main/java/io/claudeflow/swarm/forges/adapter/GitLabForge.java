@@ -18,41 +18,33 @@ import java.util.stream.Stream;
 /** A project on GitLab. */
 final class GitLabForge extends RestForge {
     private static final int DEVELOPER = 30;
+    private static final String RIGHT = Server.Kind.GITLAB.pushRight();
     /** The notes with which GitLab records an edit. They are in English for every user, and newer ones begin with a tag of HTML. */
     private static final Pattern EDIT_NOTE = Pattern
             .compile("changed (the )?(description|title)|marked the (task|checklist item)");
 
-    private final RestApi server;
-    private final RestApi project;
-    private final Account account;
-    private final String name;
-
     /** @param name the path of the project, with all its groups */
-    GitLabForge(RestApi api, GitBranches branches, Account account, String name) {
-        super(branches);
-        this.server = api.below("", Server.Kind.GITLAB.pushRight());
-        this.project = server.below("/projects/" + RestApi.encode(name), server.right());
-        this.account = account;
-        this.name = name;
+    GitLabForge(RestApi api, GitBranches branches, String name) {
+        super(api.below("", RIGHT), api.below("/projects/" + RestApi.encode(name), RIGHT), RIGHT, RIGHT, name, branches);
     }
 
     @Override
-    public void checkAccess(boolean issues) {
-        var json = project.get("");
+    String pullPath(long number) {
+        return "/merge_requests/" + number;
+    }
+
+    @Override
+    public void checkAccess(boolean withIssues) {
+        var json = repository.get("");
         require(!json.path("archived").asBoolean(), name + " is archived, so it takes no merge requests");
         require(!text(json, "/merge_requests_access_level").equals("disabled"),
                 "merge requests are turned off in the settings of " + name);
-        require(!issues || !text(json, "/issues_access_level").equals("disabled"),
+        require(!withIssues || !text(json, "/issues_access_level").equals("disabled"),
                 "issues are turned off in the settings of " + name);
         checkMayPush();
-        checkNotEmpty(name, json);
+        checkNotEmpty(json);
         // A token with the scopes read_api and write_repository gets this far.
-        project.checkMayPost("/merge_requests");
-    }
-
-    @Override
-    public String defaultBranch() {
-        return text(project.get(""), "/default_branch");
+        repository.checkMayPost("/merge_requests");
     }
 
     @Override
@@ -61,12 +53,12 @@ final class GitLabForge extends RestForge {
     }
 
     GitLabRules rulesOf(String branch) {
-        return new GitLabRules(server, project, name, branch);
+        return new GitLabRules(server, repository, name, branch);
     }
 
     @Override
     public Reviews reviews() {
-        return new GitLabReviews(this, project);
+        return new GitLabReviews(this);
     }
 
     /** A note, such as that of a review, moves the time only if that is more than a minute old. */
@@ -77,20 +69,19 @@ final class GitLabForge extends RestForge {
 
     @Override
     Optional<JsonNode> findNewest(String branch, boolean onlyOpen) {
-        return project.find(
+        return repository.find(
                 "/merge_requests?per_page=100&order_by=created_at&sort=desc&state=" + (onlyOpen ? "opened" : "all")
                         + "&source_branch=" + RestApi.encode(branch),
                 request -> ownBranch(request).equals(branch));
     }
 
     @Override
-    public int countOpenPullRequests(String branchPrefix) {
-        return count(project, "/merge_requests?per_page=100&state=opened",
-                request -> !ownBranch(request).isEmpty() && ownBranch(request).startsWith(branchPrefix));
+    String openPullsPath() {
+        return "/merge_requests?per_page=100&state=opened";
     }
 
-    /** Empty for a merge request from a fork. */
-    static String ownBranch(JsonNode request) {
+    @Override
+    String ownBranch(JsonNode request) {
         return request.path("source_project_id").equals(request.path("target_project_id"))
                 ? text(request, "/source_branch")
                 : "";
@@ -98,7 +89,7 @@ final class GitLabForge extends RestForge {
 
     @Override
     Reply create(Proposal proposal, String title) {
-        return project.tryWrite("POST", "/merge_requests",
+        return repository.tryWrite("POST", "/merge_requests",
                 Map.of("source_branch", proposal.branch(), "target_branch", proposal.base(),
                         "title", (proposal.draft() ? "Draft: " : "") + title, "description", proposal.description(),
                         "labels", joined(proposal.labels())));
@@ -114,14 +105,14 @@ final class GitLabForge extends RestForge {
         if (reply.status() == 400 && reply.json().at("/message/source_branch/0").asText().equals("does not exist")) {
             throw ForgeException.unavailable("GitLab does not yet know the branch that was just pushed", Duration.ZERO);
         }
-        return project.json(reply);
+        return repository.json(reply);
     }
 
     @Override
     JsonNode addLabels(long pullRequest, List<String> labels) {
         return joined(labels).isEmpty()
                 ? MissingNode.getInstance()
-                : project.write("PUT", "/merge_requests/" + pullRequest, Map.of("add_labels", joined(labels)))
+                : repository.write("PUT", pullPath(pullRequest), Map.of("add_labels", joined(labels)))
                         .path("labels");
     }
 
@@ -139,12 +130,12 @@ final class GitLabForge extends RestForge {
 
     @Override
     public void describe(long pullRequest, String description) {
-        var _ = project.write("PUT", "/merge_requests/" + pullRequest, Map.of("description", description));
+        var _ = repository.write("PUT", pullPath(pullRequest), Map.of("description", description));
     }
 
     @Override
     public void close(long pullRequest, String description) {
-        var _ = project.write("PUT", "/merge_requests/" + pullRequest,
+        var _ = repository.write("PUT", pullPath(pullRequest),
                 Map.of("description", description, "state_event", "close"));
     }
 
@@ -155,7 +146,7 @@ final class GitLabForge extends RestForge {
 
     /** The list includes the labels of the project's groups. */
     private List<String> spellings(String label) {
-        return spellings(project.list("/labels?per_page=100&search=" + RestApi.encode(label)), label);
+        return spellings(repository.list("/labels?per_page=100&search=" + RestApi.encode(label)), label);
     }
 
     @Override
@@ -163,7 +154,7 @@ final class GitLabForge extends RestForge {
         // The filter needs the exact name, and these words have a meaning of their own in it.
         var found = spellings(label).stream()
                 .map(exact -> exact.matches("(?i)none|any|no label") ? "" : "&labels=" + RestApi.encode(exact))
-                .flatMap(filter -> project
+                .flatMap(filter -> repository
                         .list("/issues?per_page=100&state=opened&order_by=created_at&sort=asc" + filter)
                         .stream());
         return labelled(found.toList(), label, "iid", "description");
@@ -178,7 +169,7 @@ final class GitLabForge extends RestForge {
 
     /** @param item the path of an issue or a merge request */
     Optional<JsonNode> lastLabeling(String item, String label) {
-        return newest(project.list(item + "/resource_label_events?per_page=100")
+        return newest(repository.list(item + "/resource_label_events?per_page=100")
                 .stream()
                 .filter(event -> text(event, "/action").equals("add")
                         && text(event, "/label/name").equalsIgnoreCase(label)));
@@ -198,11 +189,11 @@ final class GitLabForge extends RestForge {
         if (!text(found, "/username").equalsIgnoreCase(user) || !found.has("id")) {
             return false;
         }
-        var reply = project.read("/members/all/" + found.path("id").asLong());
+        var reply = repository.read("/members/all/" + found.path("id").asLong());
         if (reply.status() == 404) {
             return false;
         }
-        var member = project.json(reply);
+        var member = repository.json(reply);
         return member.path("access_level").asInt() >= DEVELOPER && text(member, "/state").equals("active")
                 && !text(member, "/membership_state").equals("awaiting");
     }
@@ -220,14 +211,14 @@ final class GitLabForge extends RestForge {
     }
 
     Stream<JsonNode> notes(String item) {
-        return project.list(item + "/notes?per_page=100&order_by=created_at&sort=asc").stream();
+        return repository.list(item + "/notes?per_page=100&order_by=created_at&sort=asc").stream();
     }
 
     /** Only a user's own resource says whether it is a program. */
     @Override
     Author author(JsonNode user) {
         long id = user.path("id").asLong();
-        boolean bot = id > 0 && account.isBot(id,
+        boolean bot = id > 0 && server.client().account().isBot(id,
                 () -> server.getIfPresent("/users/" + id).filter(json -> json.path("bot").asBoolean()).isPresent());
         return new Author(text(user, "/username"), isOwn(user), bot);
     }
@@ -236,17 +227,13 @@ final class GitLabForge extends RestForge {
         return text(user, "/id").equals(ownUser());
     }
 
-    private String ownUser() {
-        return account.user(() -> text(server.get("/user"), "/id"));
-    }
-
     @Override
     public void comment(long issue, String text) {
-        var _ = project.write("POST", "/issues/" + issue + "/notes", Map.of("body", text));
+        var _ = repository.write("POST", "/issues/" + issue + "/notes", Map.of("body", text));
     }
 
     @Override
     public void editComment(long issue, long comment, String text) {
-        var _ = project.write("PUT", "/issues/" + issue + "/notes/" + comment, Map.of("body", text));
+        var _ = repository.write("PUT", "/issues/" + issue + "/notes/" + comment, Map.of("body", text));
     }
 }

@@ -15,44 +15,26 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The merge requests of a project on GitLab. */
-final class GitLabReviews extends RestReviews {
+final class GitLabReviews extends RestReviews<GitLabForge> {
     /** The state of a reviewer has no id and no time of its own, but these notes of the server record each change. They are in English for every user. */
     private static final Map<String, Verdict> VERDICTS = Map.of("approved this merge request", Verdict.APPROVE,
             "requested changes", Verdict.REQUEST_CHANGES);
     private static final Pattern LINE_CODE = Pattern.compile("\\w+_(\\d{1,9})_(\\d{1,9})");
 
-    private final GitLabForge forge;
-    private final RestApi project;
-
-    GitLabReviews(GitLabForge forge, RestApi project) {
+    GitLabReviews(GitLabForge forge) {
         super(forge);
-        this.forge = forge;
-        this.project = project;
-    }
-
-    private static String path(long number) {
-        return "/merge_requests/" + number;
     }
 
     @Override
-    public List<Pull> open() {
-        return oldestFirst(project.list("/merge_requests?per_page=100&state=opened").stream().map(this::pull));
-    }
-
-    @Override
-    public Optional<Pull> find(long number) {
-        return project.getIfPresent(path(number)).map(this::pull);
-    }
-
-    private Pull pull(JsonNode json) {
+    Pull pull(JsonNode json) {
         return pull(json, text(json, "/author/username"), forge.isOwn(json.path("author")),
-                text(json, "/source_branch"), GitLabForge.ownBranch(json).isEmpty());
+                text(json, "/source_branch"));
     }
 
     /** The newer field {@code detailed_merge_status} names only the first obstacle, which for a draft is that it is one. */
     @Override
     public Conflict conflict(long number) {
-        var json = project.get(path(number));
+        var json = forge.repository.get(forge.pullPath(number));
         if (json.path("has_conflicts").asBoolean()) {
             return Conflict.YES;
         }
@@ -66,12 +48,12 @@ final class GitLabReviews extends RestReviews {
 
     @Override
     Optional<Event> labelEvent(long number, String label) {
-        return forge.lastLabeling(path(number), label).map(set -> labelEvent(set, "user"));
+        return forge.lastLabeling(forge.pullPath(number), label).map(set -> labelEvent(set, "user"));
     }
 
     @Override
     List<Review> reviews(long number) {
-        var notes = forge.notes(path(number))
+        var notes = forge.notes(forge.pullPath(number))
                 .filter(note -> note.path("system").asBoolean() && VERDICTS.containsKey(text(note, "/body")))
                 .toList();
         var waiting = notes.isEmpty() ? List.<String>of() : reviewersWithoutVerdict(number);
@@ -86,7 +68,7 @@ final class GitLabReviews extends RestReviews {
 
     /** Their ids. Removing a request for changes leaves no note, and only resets the state of its reviewer. */
     private List<String> reviewersWithoutVerdict(long number) {
-        return project.list(path(number) + "/reviewers?per_page=100")
+        return forge.repository.list(forge.pullPath(number) + "/reviewers?per_page=100")
                 .stream()
                 .filter(reviewer -> text(reviewer, "/state").equals("unreviewed"))
                 .map(reviewer -> text(reviewer, "/user/id"))
@@ -95,7 +77,7 @@ final class GitLabReviews extends RestReviews {
 
     @Override
     List<Remark> threads(long number) {
-        return project.list(path(number) + "/discussions?per_page=100")
+        return forge.repository.list(forge.pullPath(number) + "/discussions?per_page=100")
                 .stream()
                 .flatMap(thread -> thread.path("notes").valueStream())
                 .filter(note -> GitLabForge.isPublicComment(note) && note.hasNonNull("position")
@@ -149,13 +131,13 @@ final class GitLabReviews extends RestReviews {
 
     @Override
     MovedLines.Content file(String commit, String path) {
-        return rawFile(project, "/repository/files/" + RestApi.encode(path) + "/raw?ref=" + commit);
+        return rawFile(forge.repository, "/repository/files/" + RestApi.encode(path) + "/raw?ref=" + commit);
     }
 
     /** Any comment can be resolved here. The token's own ones stay, because they record what has been done. */
     @Override
     public List<Forge.Comment> comments(long number) {
-        return forge.notes(path(number))
+        return forge.notes(forge.pullPath(number))
                 .filter(note -> GitLabForge.isPublicComment(note) && !note.hasNonNull("position"))
                 .filter(note -> !note.path("resolved").asBoolean() || forge.isOwn(note.path("author")))
                 .map(note -> forge.comment(note, "author"))
@@ -164,27 +146,27 @@ final class GitLabReviews extends RestReviews {
 
     @Override
     public void comment(long number, String text) {
-        var _ = project.write("POST", path(number) + "/notes", Map.of("body", text));
+        var _ = forge.repository.write("POST", forge.pullPath(number) + "/notes", Map.of("body", text));
     }
 
     @Override
     public void editComment(long number, long comment, String text) {
-        var _ = project.write("PUT", path(number) + "/notes/" + comment, Map.of("body", text));
+        var _ = forge.repository.write("PUT", forge.pullPath(number) + "/notes/" + comment, Map.of("body", text));
     }
 
     @Override
     public Checks failedChecks(Pull pull) {
-        return new GitLabChecks(project, pull).failed();
+        return new GitLabChecks(forge.repository, pull).failed();
     }
 
     @Override
     public JobLog log(long job, int maxBytes, Duration timeout) {
-        return new LogDownload(project, "/jobs/" + job + "/trace").read(maxBytes, timeout);
+        return new LogDownload(forge.repository, "/jobs/" + job + "/trace").read(maxBytes, timeout);
     }
 
     @Override
     public Diff diff(long number, int maxBytes) {
-        return join(project, path(number) + "/diffs?per_page=20", maxBytes,
+        return join(forge.repository, forge.pullPath(number) + "/diffs?per_page=20", maxBytes,
                 file -> new FileDiff(text(file, "/old_path"), text(file, "/new_path"),
                         file.path("new_file").asBoolean(), file.path("deleted_file").asBoolean(),
                         text(file, "/diff"), file.path("too_large").asBoolean() || file.path("collapsed").asBoolean()));
@@ -192,17 +174,17 @@ final class GitLabReviews extends RestReviews {
 
     @Override
     public boolean isEditedSince(long number, Instant since) {
-        return forge.isEdited(path(number), since);
+        return forge.isEdited(forge.pullPath(number), since);
     }
 
     @Override
     public void removeLabel(long number, String label) {
-        var present = RestForge.labelNames(project.get(path(number)).path("labels"))
+        var present = RestForge.labelNames(forge.repository.get(forge.pullPath(number)).path("labels"))
                 .stream()
                 .filter(label::equalsIgnoreCase)
                 .toList();
         if (!present.isEmpty()) {
-            var _ = project.write("PUT", path(number), Map.of("remove_labels", String.join(",", present)));
+            var _ = forge.repository.write("PUT", forge.pullPath(number), Map.of("remove_labels", String.join(",", present)));
         }
     }
 }

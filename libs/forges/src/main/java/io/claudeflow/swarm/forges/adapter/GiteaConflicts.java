@@ -64,7 +64,7 @@ record GiteaConflicts(RestApi repository, JsonNode pull) {
 
     private Optional<FirstBytes> read(String path, String commitField) {
         return repository.download(
-                "/raw/" + RestApi.encode(path).replace("%2F", "/") + "?ref=" + RestApi.encode(text(pull, commitField)),
+                "/raw/" + RestReviews.encodePath(path) + "?ref=" + RestApi.encode(text(pull, commitField)),
                 MAX_FILE_BYTES);
     }
 

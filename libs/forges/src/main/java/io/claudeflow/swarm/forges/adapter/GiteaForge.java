@@ -15,31 +15,21 @@ import org.jspecify.annotations.Nullable;
 
 /** A repository on Gitea or Forgejo. */
 final class GiteaForge extends RestForge {
-
     /** The answer to a request for the teams of a repository that belongs to a person. */
     private static final int NO_ORGANISATION = 405;
     private static final Set<String> MAY_PUSH = Set.of("write", "admin", "owner");
 
-    private final RestApi server;
-    private final RestApi repository;
-    private final RestApi issues;
-    private final Account account;
-    private final String name;
-    private final GiteaEdits edits;
+    final GiteaEdits edits;
     private volatile @Nullable List<JsonNode> teamsThatMayNotPush;
 
     /**
      * @param name {@code OWNER/REPOSITORY}
      * @param page the address of the repository's web page
      */
-    GiteaForge(RestApi api, GitBranches branches, Account account, String name, String page, HttpTransport transport) {
-        super(branches);
-        this.server = api.below("", "the scope read:user");
-        this.repository = api.below("/repos/" + name, Server.Kind.GITEA.pushRight());
-        this.issues = repository.below("/issues", "the scope write:issue");
-        this.account = account;
-        this.name = name;
-        this.edits = new GiteaEdits(page, transport);
+    GiteaForge(RestApi api, GitBranches branches, String name, String page, HttpTransport transport) {
+        super(api.below("", "the scope read:user"), api.below("/repos/" + name, Server.Kind.GITEA.pushRight()),
+                Server.Kind.GITEA.pushRight(), "the scope write:issue", name, branches);
+        edits = new GiteaEdits(page, transport);
     }
 
     @Override
@@ -53,7 +43,7 @@ final class GiteaForge extends RestForge {
         require(json.at("/permissions/push").asBoolean(),
                 "the token may not push to " + name + "; it needs " + repository.right());
         checkMayPush();
-        checkNotEmpty(name, json);
+        checkNotEmpty(json);
         if (json.path("empty").asBoolean()) {
             throw ForgeException.unavailable("the server has not yet recorded the first push to " + name,
                     Duration.ZERO);
@@ -61,14 +51,9 @@ final class GiteaForge extends RestForge {
         if (withIssues) {
             require(json.path("has_issues").asBoolean(true) && !json.hasNonNull("external_tracker"),
                     "issues are turned off in the settings of " + name);
-            issues.checkMayPost("");
+            issues.checkMayPost("/issues");
             var _ = ownUser();
         }
-    }
-
-    @Override
-    public String defaultBranch() {
-        return text(repository.get(""), "/default_branch");
     }
 
     /** The API shows the rules only to administrators. */
@@ -85,7 +70,7 @@ final class GiteaForge extends RestForge {
 
     @Override
     public Reviews reviews() {
-        return new GiteaReviews(this, repository, issues, edits);
+        return new GiteaReviews(this);
     }
 
     @Override
@@ -108,13 +93,13 @@ final class GiteaForge extends RestForge {
     }
 
     @Override
-    public int countOpenPullRequests(String branchPrefix) {
-        return count(repository, "/pulls?limit=50&state=open",
-                pull -> !ownBranch(pull).isEmpty() && ownBranch(pull).startsWith(branchPrefix));
+    String openPullsPath() {
+        return "/pulls?limit=50&state=open";
     }
 
-    /** Empty for a pull request from a fork. Only the label keeps the name of a branch that was deleted. */
-    static String ownBranch(JsonNode pull) {
+    /** Only the label keeps the name of a branch that was deleted. */
+    @Override
+    String ownBranch(JsonNode pull) {
         return pull.at("/head/repo_id").equals(pull.at("/base/repo_id")) ? text(pull, "/head/label") : "";
     }
 
@@ -125,13 +110,8 @@ final class GiteaForge extends RestForge {
     }
 
     @Override
-    JsonNode created(Reply reply) {
-        return repository.json(reply);
-    }
-
-    @Override
     JsonNode addLabels(long pullRequest, List<String> labels) {
-        return issues.write("POST", "/" + pullRequest + "/labels", Map.of("labels", labels));
+        return issues.write("POST", "/issues/" + pullRequest + "/labels", Map.of("labels", labels));
     }
 
     @Override
@@ -140,16 +120,6 @@ final class GiteaForge extends RestForge {
         return new PullRequest(json.path("number").asLong(), text(json, "/html_url"),
                 text(json, "/state").equals("open") ? PullRequest.State.OPEN : ended,
                 text(json, "/base/label"), text(json, "/head/sha"), text(json, "/body"));
-    }
-
-    @Override
-    public void describe(long pullRequest, String description) {
-        var _ = repository.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description));
-    }
-
-    @Override
-    public void close(long pullRequest, String description) {
-        var _ = repository.write("PATCH", "/pulls/" + pullRequest, Map.of("body", description, "state", "closed"));
     }
 
     /** The labels of an organisation need the scope read:organization, which the token does not need otherwise. */
@@ -166,7 +136,7 @@ final class GiteaForge extends RestForge {
     }
 
     private List<JsonNode> issueLabels() {
-        return repository.below("", issues.right()).list("/labels?limit=50&page=1");
+        return issues.list("/labels?limit=50&page=1");
     }
 
     @Override
@@ -174,13 +144,13 @@ final class GiteaForge extends RestForge {
         // The filter needs the exact name, and a comma would separate two labels in it.
         var names = spellings(issueLabels(), label);
         var filter = names.size() != 1 || label.contains(",") ? "" : "&labels=" + RestApi.encode(names.getFirst());
-        return labelled(issues.list("?limit=50&state=open&type=issues" + filter), label, "number", "body");
+        return labelled(issues.list("/issues?limit=50&state=open&type=issues" + filter), label, "number", "body");
     }
 
     @Override
     public Optional<Labeling> labeling(long issue, String label, Predicate<String> trusted) {
         // The issue is read before its timeline, so that the timeline explains every time that the issue has.
-        var json = issues.get("/" + issue);
+        var json = issues.get("/issues/" + issue);
         var events = timeline(issue);
         return lastLabeling(events, label)
                 .map(set -> {
@@ -201,7 +171,7 @@ final class GiteaForge extends RestForge {
 
     /** Without a page, the server sends the whole timeline. */
     List<JsonNode> timeline(long issue) {
-        return issues.list("/" + issue + "/timeline");
+        return issues.list("/issues/" + issue + "/timeline");
     }
 
     /** The body of a label's event is 1 if the label was added. */
@@ -282,7 +252,7 @@ final class GiteaForge extends RestForge {
 
     @Override
     public List<Comment> comments(long issue) {
-        return issues.list("/" + issue + "/comments")
+        return issues.list("/issues/" + issue + "/comments")
                 .stream()
                 .map(json -> comment(json, "user"))
                 .toList();
@@ -292,19 +262,5 @@ final class GiteaForge extends RestForge {
     @Override
     Author author(JsonNode user) {
         return new Author(text(user, "/login"), text(user, "/id").equals(ownUser()), user.path("id").asLong() == -2);
-    }
-
-    private String ownUser() {
-        return account.user(() -> text(server.get("/user"), "/id"));
-    }
-
-    @Override
-    public void comment(long issue, String text) {
-        var _ = issues.write("POST", "/" + issue + "/comments", Map.of("body", text));
-    }
-
-    @Override
-    public void editComment(long issue, long comment, String text) {
-        var _ = issues.write("PATCH", "/comments/" + comment, Map.of("body", text));
     }
 }

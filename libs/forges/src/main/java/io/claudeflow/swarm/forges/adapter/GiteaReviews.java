@@ -5,8 +5,6 @@ import static io.claudeflow.swarm.forges.adapter.RestForge.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.forges.ForgeException;
-import io.claudeflow.swarm.forges.JobLog;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,47 +16,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The pull requests of a repository on Gitea or Forgejo. */
-final class GiteaReviews extends RestReviews {
+final class GiteaReviews extends RestReviews<GiteaForge> {
     private static final Map<String, Verdict> VERDICTS = Map.of("APPROVED", Verdict.APPROVE, "REQUEST_CHANGES",
             Verdict.REQUEST_CHANGES, "COMMENT", Verdict.COMMENT);
 
-    private final GiteaForge forge;
-    private final RestApi repository;
-    private final RestApi issues;
-    private final GiteaEdits edits;
-
-    GiteaReviews(GiteaForge forge, RestApi repository, RestApi issues, GiteaEdits edits) {
+    GiteaReviews(GiteaForge forge) {
         super(forge);
-        this.forge = forge;
-        this.repository = repository;
-        this.issues = issues;
-        this.edits = edits;
-    }
-
-    @Override
-    public List<Pull> open() {
-        return oldestFirst(repository.list("/pulls?limit=50&state=open").stream().map(this::pull));
-    }
-
-    @Override
-    public Optional<Pull> find(long number) {
-        return repository.getIfPresent("/pulls/" + number).map(this::pull);
     }
 
     /** A pull request that was pushed to {@code refs/for} has no branch, and is treated like one from a fork. */
-    private Pull pull(JsonNode json) {
+    @Override
+    Pull pull(JsonNode json) {
         var author = forge.author(json.path("user"));
-        return pull(json, author.name(), author.own(), text(json, "/head/label"), GiteaForge.ownBranch(json).isEmpty());
+        return pull(json, author.name(), author.own(), text(json, "/head/label"));
     }
 
     @Override
     public Conflict conflict(long number) {
-        return new GiteaConflicts(repository, repository.get("/pulls/" + number)).find();
+        return new GiteaConflicts(forge.repository, forge.repository.get("/pulls/" + number)).find();
     }
 
     @Override
     public boolean isProtected(String branch) {
-        return repository.getIfPresent("/branches/" + RestApi.encode(branch))
+        return forge.repository.getIfPresent("/branches/" + RestApi.encode(branch))
                 .filter(json -> json.path("protected").asBoolean())
                 .isPresent();
     }
@@ -100,7 +80,7 @@ final class GiteaReviews extends RestReviews {
 
     /** The list also has requests for a review, and drafts. */
     private Stream<JsonNode> submitted(long number) {
-        return repository.list("/pulls/" + number + "/reviews?limit=50&page=1")
+        return forge.repository.list("/pulls/" + number + "/reviews?limit=50&page=1")
                 .stream()
                 .filter(review -> VERDICTS.containsKey(text(review, "/state")));
     }
@@ -114,7 +94,7 @@ final class GiteaReviews extends RestReviews {
         reviews.forEach(review -> commits.put(text(review, "/id"), text(review, "/commit_id")));
         reviews.stream()
                 .filter(review -> review.path("comments_count").asInt(1) > 0)
-                .flatMap(review -> repository
+                .flatMap(review -> forge.repository
                         .list("/pulls/" + number + "/reviews/" + review.path("id").asLong() + "/comments")
                         .stream())
                 .sorted(Comparator.comparingLong(comment -> comment.path("id").asLong()))
@@ -155,22 +135,17 @@ final class GiteaReviews extends RestReviews {
 
     @Override
     MovedLines.Content file(String commit, String path) {
-        return rawFile(repository, "/raw/" + encodePath(path) + "?ref=" + commit);
+        return rawFile(forge.repository, "/raw/" + encodePath(path) + "?ref=" + commit);
     }
 
     @Override
     public Checks failedChecks(Pull pull) {
-        return new GiteaChecks(repository, pull).failed();
-    }
-
-    @Override
-    public JobLog log(long job, int maxBytes, Duration timeout) {
-        return new LogDownload(repository, "/actions/jobs/" + job + "/logs").read(maxBytes, timeout);
+        return new GiteaChecks(forge.repository, pull).failed();
     }
 
     @Override
     public Diff diff(long number, int maxBytes) {
-        return repository.download("/pulls/" + number + ".diff", maxBytes)
+        return forge.repository.download("/pulls/" + number + ".diff", maxBytes)
                 .orElseThrow(() -> ForgeException.refused("the repository has no pull request " + number))
                 .diff();
     }
@@ -178,22 +153,22 @@ final class GiteaReviews extends RestReviews {
     /** The caller decides whether it trusts the author, and the person who has asked at that time, so neither is suspected of hiding an edit. */
     @Override
     public boolean isEditedSince(long number, Instant since) {
-        var issue = issues.get("/" + number);
+        var issue = forge.issues.get("/issues/" + number);
         var timeline = forge.timeline(number);
         var later = timeline.stream().filter(event -> !time(event, "/created_at").isBefore(since)).toList();
         var trusted = Stream
                 .concat(Stream.of(issue), later.stream().filter(event -> time(event, "/created_at").equals(since)))
                 .map(json -> text(json, "/user/login"))
                 .toList();
-        return edits.isEdited(issue, since, timeline, later,
+        return forge.edits.isEdited(issue, since, timeline, later,
                 event -> forge.mayBeEditor(event) && !trusted.contains(text(event, "/user/login")));
     }
 
     @Override
     public void removeLabel(long number, String label) {
-        issues.list("/" + number + "/labels")
+        forge.issues.list("/issues/" + number + "/labels")
                 .stream()
                 .filter(present -> text(present, "/name").equalsIgnoreCase(label))
-                .forEach(present -> issues.delete("/" + number + "/labels/" + present.path("id").asLong()));
+                .forEach(present -> forge.issues.delete("/issues/" + number + "/labels/" + present.path("id").asLong()));
     }
 }

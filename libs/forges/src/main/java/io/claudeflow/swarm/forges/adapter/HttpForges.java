@@ -3,6 +3,7 @@ package io.claudeflow.swarm.forges.adapter;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -18,8 +19,8 @@ public final class HttpForges implements Forge.Factory {
     private final HttpTransport transport;
     private final Path scratchFolder;
     private final Duration gitHubWriteInterval;
-    private final LruCache<String, Server> servers = new LruCache<>(MAX_REMEMBERED, _ -> 1);
-    private final LruCache<String, Account> accounts = new LruCache<>(MAX_REMEMBERED, _ -> 1);
+    private final LruCache<String, Server> servers = new LruCache<>(MAX_REMEMBERED);
+    private final LruCache<String, Account> accounts = new LruCache<>(MAX_REMEMBERED);
     private final ReplyCache replies = new ReplyCache();
 
     /** @param scratchFolder for the packs of git; no file stays there, even if the process is killed */
@@ -57,9 +58,9 @@ public final class HttpForges implements Forge.Factory {
                 scratchFolder);
         var name = String.join("/", repository.segments().subList(server.depth(), repository.segments().size()));
         return switch (server.kind()) {
-            case GITHUB -> new GitHubForge(api, branches, account, name);
-            case GITLAB -> new GitLabForge(api, branches, account, name);
-            case GITEA -> new GiteaForge(api, branches, account, name, repository.toString(), transport);
+            case GITHUB -> new GitHubForge(api, branches, name);
+            case GITLAB -> new GitLabForge(api, branches, name);
+            case GITEA -> new GiteaForge(api, branches, name, repository.toString(), transport);
         };
     }
 

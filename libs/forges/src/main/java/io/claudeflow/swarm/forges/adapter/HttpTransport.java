@@ -2,6 +2,7 @@ package io.claudeflow.swarm.forges.adapter;
 
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.outbound.Outbound;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class HttpTransport {
 
     private final Outbound outbound;
     /** A client that is dropped ends its threads once its requests have ended. */
-    private final LruCache<String, HttpClient> clients = new LruCache<>(MAX_CLIENTS, _ -> 1);
+    private final LruCache<String, HttpClient> clients = new LruCache<>(MAX_CLIENTS);
 
     HttpTransport(Outbound outbound) {
         this.outbound = outbound;

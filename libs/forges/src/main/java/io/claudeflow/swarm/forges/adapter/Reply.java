@@ -19,32 +19,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A response of a server. */
-final class Reply {
+/**
+ * A response of a server.
+ *
+ * @param uri the address that has answered, after redirects
+ */
+@SuppressWarnings("ArrayRecordComponent") // Replies are never compared.
+record Reply(URI uri, int status, HttpHeaders headers, byte[] body) {
     static final ObjectMapper JSON = new ObjectMapper();
     /** An estimate for the headers, the address and the key in a cache. */
     private static final int OVERHEAD_BYTES = 4 << 10;
-
-    private final URI uri;
-    private final int status;
-    private final HttpHeaders headers;
-    private final byte[] body;
-
-    Reply(URI uri, int status, HttpHeaders headers, byte[] body) {
-        this.uri = uri;
-        this.status = status;
-        this.headers = headers;
-        this.body = body;
-    }
-
-    /** The address that has answered, after redirects. */
-    URI uri() {
-        return uri;
-    }
-
-    int status() {
-        return status;
-    }
 
     boolean isSuccess() {
         return status / 100 == 2;
@@ -63,10 +47,6 @@ final class Reply {
         return new Reply(uri, notModified.status, HttpHeaders.of(merged, (_, _) -> true), body);
     }
 
-    byte[] body() {
-        return body;
-    }
-
     Reply withBody(byte[] other) {
         return new Reply(uri, status, headers, other);
     }
@@ -77,8 +57,12 @@ final class Reply {
 
     /** A missing node if the body is not JSON. */
     JsonNode json() {
+        return parse(body);
+    }
+
+    static JsonNode parse(byte[] content) {
         try {
-            return JSON.readTree(body);
+            return JSON.readTree(content);
         } catch (IOException e) {
             return MissingNode.getInstance();
         }

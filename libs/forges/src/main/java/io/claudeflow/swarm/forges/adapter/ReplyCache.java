@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.forges.adapter;
 
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.kit.text.ShortText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,20 +13,32 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What all kinds of servers have in common: branches through git, and the steps that open a pull request. */
+/**
+ * What all kinds of servers have in common: branches through git, and the steps that open a pull request. Gitea has taken many of its requests from
+ * GitHub. Those are here too, and the class for GitLab overrides them.
+ */
 abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForge, GiteaForge {
     /** GitLab and Gitea allow 255 characters, including the mark of a draft. */
     private static final int MAX_TITLE_LENGTH = 240;
     private static final Pattern SPECIAL_TITLE = Pattern.compile("(?i)/|[\\[(]?(wip|draft)\\s*([\\]):-]|$)|wip\\s");
 
+    /** The root of the server's API. */
+    final RestApi server;
+    final RestApi repository;
+    /** The repository again, with the right that the token needs for pull requests. */
+    final RestApi pulls;
+    /** The repository again, with the right that the token needs for issues. */
+    final RestApi issues;
+    /** The owner and the name of the repository. On GitLab, it has all groups of the project. */
+    final String name;
     private final GitBranches branches;
 
     /**
@@ -35,8 +48,24 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
      */
     record Author(String name, boolean own, boolean bot) {}
 
-    RestForge(GitBranches branches) {
+    RestForge(RestApi server, RestApi repository, String pullsRight, String issuesRight, String name,
+            GitBranches branches) {
+        this.server = server;
+        this.repository = repository;
+        this.pulls = repository.below("", pullsRight);
+        this.issues = repository.below("", issuesRight);
+        this.name = name;
         this.branches = branches;
+    }
+
+    /** The path of the list of open pull requests. */
+    abstract String openPullsPath();
+
+    /** Empty for a pull request from a fork. */
+    abstract String ownBranch(JsonNode pull);
+
+    String pullPath(long number) {
+        return "/pulls/" + number;
     }
 
     /** Pull requests from that branch of this repository, in the server's JSON. */
@@ -46,7 +75,9 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
     abstract Reply create(Proposal proposal, String title);
 
     /** Throws if the reply of {@link #create} is an error. */
-    abstract JsonNode created(Reply reply);
+    JsonNode created(Reply reply) {
+        return pulls.json(reply);
+    }
 
     /** Returns all labels that the pull request has afterwards. */
     abstract JsonNode addLabels(long pullRequest, List<String> labels);
@@ -69,6 +100,48 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
     @Override
     public GitBranches branches() {
         return branches;
+    }
+
+    @Override
+    public String defaultBranch() {
+        return text(repository.get(""), "/default_branch");
+    }
+
+    @Override
+    public int countOpenPullRequests(String branchPrefix) {
+        var ids = new HashSet<Long>();
+        var _ = pulls.find(openPullsPath(), pull -> {
+            if (!ownBranch(pull).isEmpty() && ownBranch(pull).startsWith(branchPrefix)) {
+                ids.add(pull.path("id").asLong());
+            }
+            return false;
+        });
+        return ids.size();
+    }
+
+    @Override
+    public void describe(long pullRequest, String description) {
+        var _ = pulls.write("PATCH", pullPath(pullRequest), Map.of("body", description));
+    }
+
+    @Override
+    public void close(long pullRequest, String description) {
+        var _ = pulls.write("PATCH", pullPath(pullRequest), Map.of("body", description, "state", "closed"));
+    }
+
+    @Override
+    public void comment(long issue, String text) {
+        var _ = issues.write("POST", "/issues/" + issue + "/comments", Map.of("body", text));
+    }
+
+    @Override
+    public void editComment(long issue, long comment, String text) {
+        var _ = issues.write("PATCH", "/issues/comments/" + comment, Map.of("body", text));
+    }
+
+    /** The id of the token's user. */
+    String ownUser() {
+        return server.client().account().user(() -> text(server.get("/user"), "/id"));
     }
 
     @Override
@@ -108,10 +181,7 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
 
     /** One line that fits. It is put in quotes if a server would take its beginning for the mark of a draft or for a quick action. */
     static String plainTitle(String title) {
-        var line = title.replaceAll("[\\p{Cc}\\p{Z}]+", " ").strip();
-        if (line.codePointCount(0, line.length()) > MAX_TITLE_LENGTH) {
-            line = line.substring(0, line.offsetByCodePoints(0, MAX_TITLE_LENGTH)) + "…";
-        }
+        var line = ShortText.of(title.replaceAll("[\\p{Cc}\\p{Z}]+", " ").strip(), MAX_TITLE_LENGTH);
         return SPECIAL_TITLE.matcher(line).lookingAt() ? '"' + line + '"' : line;
     }
 
@@ -130,9 +200,9 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
     }
 
     /** A server's own filter may ignore an unknown label altogether. An issue may be on two pages if the list changes meanwhile. */
-    List<Issue> labelled(List<JsonNode> issues, String label, String numberField, String textField) {
+    List<Issue> labelled(List<JsonNode> listed, String label, String numberField, String textField) {
         var found = new TreeMap<Long, Issue>();
-        for (var issue : issues) {
+        for (var issue : listed) {
             if (!issue.hasNonNull("pull_request")
                     && labelNames(issue.path("labels")).stream().anyMatch(label::equalsIgnoreCase)) {
                 long number = issue.path(numberField).asLong();
@@ -159,18 +229,6 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
     /** A second change within this interval may leave the time of an issue or a pull request as it is. Most servers record whole seconds. */
     Duration timeResolution() {
         return Duration.ofSeconds(2);
-    }
-
-    /** The number of items in all pages that match. */
-    static int count(RestApi api, String path, Predicate<JsonNode> wanted) {
-        var ids = new HashSet<Long>();
-        var _ = api.find(path, item -> {
-            if (wanted.test(item)) {
-                ids.add(item.path("id").asLong());
-            }
-            return false;
-        });
-        return ids.size();
     }
 
     static Optional<JsonNode> newest(Stream<JsonNode> events) {
@@ -209,8 +267,8 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
     }
 
     /** Git is asked, because what the API says lags behind the first push. */
-    void checkNotEmpty(String name, JsonNode repository) {
-        require(!branches.isEmpty(text(repository, "/default_branch")),
+    void checkNotEmpty(JsonNode json) {
+        require(!branches.isEmpty(text(json, "/default_branch")),
                 name + " is empty; push a first commit to it, because a pull request needs a branch to be merged into");
     }
 

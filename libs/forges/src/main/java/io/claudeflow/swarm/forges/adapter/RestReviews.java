@@ -7,8 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.forges.Forge;
 import io.claudeflow.swarm.forges.ForgeException;
+import io.claudeflow.swarm.forges.JobLog;
 import io.claudeflow.swarm.forges.Reviews;
 import io.claudeflow.swarm.forges.adapter.RestForge.Author;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What the reviews of all kinds of servers have in common: which of them still count, and how the diffs of files are joined. */
-abstract sealed class RestReviews implements Reviews permits GitHubReviews, GitLabReviews, GiteaReviews {
+abstract sealed class RestReviews<F extends RestForge> implements Reviews permits GitHubReviews, GitLabReviews, GiteaReviews {
     /** The lines of a larger file are not looked up. */
     static final int MAX_FILE_BYTES = 1 << 20;
 
@@ -55,11 +57,13 @@ abstract sealed class RestReviews implements Reviews permits GitHubReviews, GitL
         }
     }
 
-    private final RestForge forge;
+    final F forge;
 
-    RestReviews(RestForge forge) {
+    RestReviews(F forge) {
         this.forge = forge;
     }
+
+    abstract Pull pull(JsonNode json);
 
     /** Oldest first. */
     abstract List<Review> reviews(long number);
@@ -172,18 +176,29 @@ abstract sealed class RestReviews implements Reviews permits GitHubReviews, GitL
     }
 
     /** @param own whether the owner of the token has opened it */
-    Pull pull(JsonNode json, String author, boolean own, String branch, boolean fromFork) {
+    Pull pull(JsonNode json, String author, boolean own, String branch) {
         var basics = forge.pullRequest(json);
         return new Pull(basics.number(), basics.url(), basics.state(), text(json, "/title"), basics.description(),
                 author, own, time(json, "/created_at"), RestForge.labelNames(json.path("labels")), branch,
-                basics.branchTip(), basics.base(), fromFork, forge.version(json));
+                basics.branchTip(), basics.base(), forge.ownBranch(json).isEmpty(), forge.version(json));
     }
 
     /** A pull request may be on two pages if the list changes meanwhile. */
-    static List<Pull> oldestFirst(Stream<Pull> pulls) {
+    @Override
+    public List<Pull> open() {
         var byNumber = new TreeMap<Long, Pull>();
-        pulls.forEach(pull -> byNumber.put(pull.number(), pull));
+        forge.pulls.list(forge.openPullsPath()).stream().map(this::pull).forEach(one -> byNumber.put(one.number(), one));
         return List.copyOf(byNumber.values());
+    }
+
+    @Override
+    public Optional<Pull> find(long number) {
+        return forge.pulls.getIfPresent(forge.pullPath(number)).map(this::pull);
+    }
+
+    @Override
+    public JobLog log(long job, int maxBytes, Duration timeout) {
+        return new LogDownload(forge.repository, "/actions/jobs/" + job + "/logs").read(maxBytes, timeout);
     }
 
     /** Joins the diffs in a list of files, and reads no further page once the limit is reached. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.claudeflow.swarm.forges.ForgeException;
 import io.claudeflow.swarm.forges.RepositoryUrl;
 import io.claudeflow.swarm.kit.text.LikelySecrets;
+import io.claudeflow.swarm.kit.text.ShortText;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -157,6 +158,6 @@ final class TokenClient {
     /** A server's text as one short line without the token. */
     String quote(String text) {
         var line = text.replace(basic, "****").replace(token, "****").replaceAll("[\\p{Cntrl}\\s]+", " ").strip();
-        return line.length() > MAX_QUOTED_CHARS ? line.substring(0, MAX_QUOTED_CHARS) + "…" : line;
+        return ShortText.of(line, MAX_QUOTED_CHARS);
     }
 }

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.forges.adapter;
+package io.claudeflow.swarm.kit.capacity;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,23 +7,27 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A map that drops the entries that were used least recently once their weights exceed a limit. Any thread. */
-final class LruCache<K, V> {
+public final class LruCache<K, V> {
     private final Map<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
     private final long maxWeight;
     private final Function<V, Integer> weigher;
     private long weight;
 
-    LruCache(long maxWeight, Function<V, Integer> weigher) {
+    public LruCache(int maxEntries) {
+        this(maxEntries, _ -> 1);
+    }
+
+    public LruCache(long maxWeight, Function<V, Integer> weigher) {
         this.maxWeight = maxWeight;
         this.weigher = weigher;
     }
 
-    synchronized Optional<V> find(K key) {
+    public synchronized Optional<V> find(K key) {
         return Optional.ofNullable(entries.get(key));
     }
 
     /** The loader runs without the lock. If several threads load one key, all get the first value. */
-    V get(K key, Supplier<V> loader) {
+    public V get(K key, Supplier<V> loader) {
         var value = find(key).orElseGet(loader);
         synchronized (this) {
             var first = find(key).orElse(value);
@@ -32,7 +36,7 @@ final class LruCache<K, V> {
         }
     }
 
-    synchronized void put(K key, V value) {
+    public synchronized void put(K key, V value) {
         var replaced = entries.put(key, value);
         weight += weigher.apply(value) - (replaced == null ? 0 : weigher.apply(replaced));
         for (var oldest = entries.values().iterator(); weight > maxWeight;) {
