@@ -28,10 +28,10 @@ final class AgentMetrics {
         metrics.read(CONNECTED, () -> Map.of(List.of(), session.connected() ? 1.0 : 0.0));
         metrics.read(RUNNING, () -> Map.of(List.of(), (double) session.runningSteps()));
         var counts = session.counts();
-        metrics.read(CHECKPOINTS, () -> Map.of(List.of("taken"), (double) counts.checkpoints(), List.of("failed"),
-                (double) counts.failedCheckpoints()));
-        metrics.read(SUBMITTED, () -> Map.of(List.of(), (double) counts.submissions()));
-        metrics.read(MESSAGES, () -> Map.of(List.of(), (double) counts.messages()));
+        metrics.read(CHECKPOINTS, () -> Map.of(List.of("taken"), counts.checkpoints().doubleValue(), List.of("failed"),
+                counts.failedCheckpoints().doubleValue()));
+        metrics.read(SUBMITTED, () -> Map.of(List.of(), counts.submissions().doubleValue()));
+        metrics.read(MESSAGES, () -> Map.of(List.of(), counts.messages().doubleValue()));
         return metrics;
     }
 }

@@ -16,7 +16,6 @@ import io.claudeflow.swarm.agent.executor.llm.LlmExecutor;
 import io.claudeflow.swarm.agent.executor.llm.ModelLookup;
 import io.claudeflow.swarm.agent.executor.shell.ProxyVariables;
 import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
-import io.claudeflow.swarm.agent.knowledge.FindingStore;
 import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.session.AgentSession;
@@ -73,7 +72,7 @@ public final class AgentVerticle extends ServiceVerticle {
                 scriptApi::url,
                 config.shell().volumes(),
                 new LongResults(() -> vertx.timer(1, TimeUnit.SECONDS), results),
-                memory == null ? FindingStore.NONE : new MemoryFindings(memory),
+                new MemoryFindings(memory),
                 memory == null ? ArtifactStore.NONE : new MemoryArtifacts(context, memory),
                 new InputSources.Shared(archives,
                         new GitSource(config.shell().path(), environment.variables(),

@@ -8,15 +8,13 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The regular files below a folder, by relative path, without the checkpoint copies in it. Immutable. */
+/** Lists the regular files below a folder, by relative path, without the checkpoint copies in it. Blocking. */
 final class FileTree {
-    private final TreeMap<Path, State> files;
-
     /**
      * Size and modification time, by which a changed file is recognised unless it was written twice within one tick of the file system's
      * clock.
@@ -31,12 +29,10 @@ final class FileTree {
         }
     }
 
-    private FileTree(TreeMap<Path, State> files) {
-        this.files = files;
-    }
+    private FileTree() {}
 
     /** Lists the files; empty when there are more files or bytes than allowed. Files that are deleted meanwhile are left out. */
-    static Optional<FileTree> of(Path folder, int mostFiles, long mostBytes) throws IOException {
+    static Optional<Map<Path, State>> of(Path folder, int mostFiles, long mostBytes) throws IOException {
         var files = new TreeMap<Path, State>();
         var bytes = new long[1];
         // Without mount namespaces, a volume's path is a symbolic link, which walkFileTree does not follow.
@@ -73,23 +69,6 @@ final class FileTree {
                 return failure == null ? FileVisitResult.CONTINUE : visitFileFailed(found, failure);
             }
         });
-        return files.size() > mostFiles || bytes[0] > mostBytes ? Optional.empty() : Optional.of(new FileTree(files));
-    }
-
-    Set<Path> names() {
-        return files.keySet();
-    }
-
-    @Nullable
-    State state(Path name) {
-        return files.get(name);
-    }
-
-    int size() {
-        return files.size();
-    }
-
-    boolean isEmpty() {
-        return files.isEmpty();
+        return files.size() > mostFiles || bytes[0] > mostBytes ? Optional.empty() : Optional.of(files);
     }
 }

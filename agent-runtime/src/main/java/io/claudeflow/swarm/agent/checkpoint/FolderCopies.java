@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,7 @@ final class FolderCopies {
         var files = source.get();
         var numbers = numbers();
         var previous = numbers.isEmpty() ? null : new PreviousCopy(copies.resolve(numbers.last().toString()));
-        boolean changed = previous == null ? !files.isEmpty() : !previous.says(files, path);
+        boolean changed = previous == null ? !files.isEmpty() : !previous.isCurrent(files, path);
         if (!changed) {
             return new CopyResult.Unchanged(files.size());
         }
@@ -71,12 +72,13 @@ final class FolderCopies {
         return new CopyResult.Taken();
     }
 
-    private void publish(FileTree files, @Nullable PreviousCopy previous, long number) throws IOException {
+    private void publish(Map<Path, FileTree.State> files, @Nullable PreviousCopy previous, long number)
+            throws IOException {
         Files.createDirectories(copies);
         var fresh = copies.resolve(NEW + UUID.randomUUID());
         try {
             Files.createDirectory(fresh);
-            for (var file : files.names()) {
+            for (var file : files.keySet()) {
                 var kept = previous == null ? null : previous.unchanged(file, files, path);
                 write(path.resolve(file), fresh.resolve(file), kept, previous == null ? null : previous.file(file));
             }
@@ -140,7 +142,7 @@ final class FolderCopies {
         }
         var previous = copies.resolve(numbers.last().toString());
         int restored = 0;
-        for (var file : FileTree.of(previous, Integer.MAX_VALUE, Long.MAX_VALUE).orElseThrow().names()) {
+        for (var file : FileTree.of(previous, Integer.MAX_VALUE, Long.MAX_VALUE).orElseThrow().keySet()) {
             var target = path.resolve(file);
             var copy = previous.resolve(file);
             boolean missing = !Files.exists(target);

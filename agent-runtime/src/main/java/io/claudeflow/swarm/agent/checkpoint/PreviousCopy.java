@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The newest complete copy of a folder, with which its files are compared. Blocking. */
@@ -17,7 +18,7 @@ final class PreviousCopy {
     private static final Duration TICK = Duration.ofSeconds(1);
 
     private final Path root;
-    private final FileTree copies;
+    private final Map<Path, FileTree.State> copies;
     private final FileTime settled;
 
     PreviousCopy(Path root) throws IOException {
@@ -29,15 +30,15 @@ final class PreviousCopy {
     /** The copy of a file; null when it has none. */
     @Nullable
     Path file(Path name) {
-        return copies.state(name) == null ? null : root.resolve(name);
+        return copies.get(name) == null ? null : root.resolve(name);
     }
 
     /** Whether the copy has exactly these files, and none of them needs a new copy. */
-    boolean says(FileTree files, Path folder) throws IOException {
-        if (!files.names().equals(copies.names())) {
+    boolean isCurrent(Map<Path, FileTree.State> files, Path folder) throws IOException {
+        if (!files.keySet().equals(copies.keySet())) {
             return false;
         }
-        for (var name : files.names()) {
+        for (var name : files.keySet()) {
             if (unchanged(name, files, folder) == null) {
                 return false;
             }
@@ -47,9 +48,9 @@ final class PreviousCopy {
 
     /** The copy of a file when it is still valid: the content is the same, or the file is empty and the copy is not. Otherwise null. */
     @Nullable
-    Path unchanged(Path name, FileTree files, Path folder) throws IOException {
-        var copy = copies.state(name);
-        var now = files.state(name);
+    Path unchanged(Path name, Map<Path, FileTree.State> files, Path folder) throws IOException {
+        var copy = copies.get(name);
+        var now = files.get(name);
         if (copy == null || now == null) {
             return null;
         }

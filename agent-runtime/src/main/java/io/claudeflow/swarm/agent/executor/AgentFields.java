@@ -13,8 +13,7 @@ public record AgentFields(@Nullable String setup, @Nullable String borrow, @Null
         ItemSettings.@Nullable Each each, @Nullable String reuse, @Nullable Boolean network) {
     public static final AgentFields NONE = Json.read("{}", AgentFields.class);
 
-    /** Throws IllegalArgumentException for a field of a later release, because the step would do something else without it. */
     public static AgentFields read(String json) {
-        return json.isEmpty() ? NONE : Json.readStrictly(json, AgentFields.class);
+        return json.isEmpty() ? NONE : Json.read(json, AgentFields.class);
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.executor;
 
+import io.claudeflow.swarm.agent.script.LastActivity;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

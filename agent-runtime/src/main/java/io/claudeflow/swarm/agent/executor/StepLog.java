@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.executor;
 
+import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.mesh.agent.LogGap;
 import io.claudeflow.swarm.mesh.agent.StepLabel;
 import io.vertx.core.Context;
@@ -66,7 +67,7 @@ public final class StepLog {
             if (allowed >= 1) {
                 allowed--;
                 noteLeftOut(shown);
-                shown.add(line.length() <= LINE ? line : line.substring(0, LINE) + "…");
+                shown.add(ShortText.of(line, LINE));
             } else {
                 leftOut++;
             }

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.agent.knowledge;
 
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -9,24 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Port: the swarm's findings, in this agent's name. Used on one Vert.x context. Failures are SwarmExceptions. */
 public interface FindingStore {
-    /** Of a swarm without a memory. */
-    FindingStore NONE = new FindingStore() {
-        @Override
-        public Future<String> add(Draft draft) {
-            return missing();
-        }
-
-        @Override
-        public Future<Recalled> find(Map<String, String> query) {
-            return missing();
-        }
-
-        @Override
-        public Future<String> review(String id, String verb, String reason) {
-            return missing();
-        }
-    };
-
     /** A new finding, with the fields of {@code POST /v1/knowledge}. */
     record Draft(String text, List<String> basedOn, String task, int attempt, @Nullable String script,
             @Nullable String failure, boolean recalled) {}
@@ -49,9 +29,4 @@ public interface FindingStore {
      * @param verb {@code confirm}, {@code dispute} or {@code retract}
      */
     Future<String> review(String id, String verb, String reason);
-
-    private static <T> Future<T> missing() {
-        return Future.failedFuture(new SwarmException(ErrorCode.INVALID,
-                "this swarm keeps no findings; give it spec.hiveMind.enabled: true, or spec.memory"));
-    }
 }

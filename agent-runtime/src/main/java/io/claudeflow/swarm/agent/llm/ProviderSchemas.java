@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Rewrites JSON Schemas into the subsets that providers accept. The agent still validates against the original. */
@@ -30,26 +31,29 @@ public final class ProviderSchemas {
 
     /** Returns a copy that allows the same answers. Some providers refuse a keyword that they do not know. */
     public static JsonNode withoutSourceKeyword(JsonNode schema) {
-        JsonNode copy = schema.deepCopy();
-        remove(copy, Set.of(Lookup.KEYWORD));
-        return copy;
+        return changed(schema, part -> part.remove(Lookup.KEYWORD));
     }
 
     /** Returns a copy without the keywords that a server would enforce by changing a value. See {@link AnswerFormat}. */
     static JsonNode withoutLimits(JsonNode schema) {
+        return changed(schema, part -> part.remove(LIMITS));
+    }
+
+    /** Returns a copy in which the schema and each schema inside it have had that change. Literal values, such as those of {@code enum}, stay. */
+    public static JsonNode changed(JsonNode schema, Consumer<ObjectNode> change) {
         JsonNode copy = schema.deepCopy();
-        remove(copy, LIMITS);
+        apply(copy, change);
         return copy;
     }
 
-    private static void remove(JsonNode part, Set<String> keywords) {
+    private static void apply(JsonNode part, Consumer<ObjectNode> change) {
         if (part instanceof ObjectNode schema) {
-            schema.remove(keywords);
+            change.accept(schema);
             schema.forEachEntry((keyword, value) -> {
                 if (NAMED_SCHEMAS.contains(keyword) || value.isArray() && !LITERALS.contains(keyword)) {
-                    value.forEach(inner -> remove(inner, keywords));
+                    value.forEach(inner -> apply(inner, change));
                 } else if (!LITERALS.contains(keyword)) {
-                    remove(value, keywords);
+                    apply(value, change);
                 }
             });
         }

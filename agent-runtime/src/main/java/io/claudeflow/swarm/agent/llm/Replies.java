@@ -2,6 +2,7 @@ package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
@@ -134,6 +135,6 @@ public final class Replies {
     }
 
     private static String shortened(String text) {
-        return text.length() <= MAX_MESSAGE_CHARS ? text : text.substring(0, MAX_MESSAGE_CHARS) + "…";
+        return ShortText.of(text, MAX_MESSAGE_CHARS);
     }
 }

@@ -1,11 +1,10 @@
 package io.claudeflow.swarm.agent.message;
 
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -26,34 +25,18 @@ public final class Inbox {
     private final LongSupplier millis;
     private final Set<Arrived> inbox = new LinkedHashSet<>();
     private final List<Reader> readers = new ArrayList<>();
-    private final Map<String, Boolean> known = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final LruCache<String, Boolean> known = new LruCache<>(REMEMBERED);
     private int chars;
 
     private record Arrived(IncomingMessage incoming, long at) {}
 
-    /** A script that waits for a message; compared by identity. */
-    public static final class Reader {
-        private final String topic;
-        private final BooleanSupplier waits;
-        private final Consumer<IncomingMessage> takes;
-
-        /**
-         * @param waits whether the script still waits
-         * @param takes receives one message of the topic, once
-         */
-        public Reader(String topic, BooleanSupplier waits, Consumer<IncomingMessage> takes) {
-            this.topic = topic;
-            this.waits = waits;
-            this.takes = takes;
-        }
-    }
+    /**
+     * A script that waits for a message.
+     *
+     * @param waits whether the script still waits
+     * @param takes receives one message of the topic, once
+     */
+    public record Reader(String topic, BooleanSupplier waits, Consumer<IncomingMessage> takes) {}
 
     /** @param millis a monotonic clock */
     public Inbox(LongSupplier millis) {
@@ -62,7 +45,7 @@ public final class Inbox {
 
     /** Stores a message, or passes it to a waiting reader at once; false when the inbox is full. A duplicate is accepted and ignored. */
     public boolean put(IncomingMessage incoming) {
-        if (known.containsKey(incoming.id())) {
+        if (known.find(incoming.id()).isPresent()) {
             return true;
         }
         readers.removeIf(reader -> !reader.waits.getAsBoolean());

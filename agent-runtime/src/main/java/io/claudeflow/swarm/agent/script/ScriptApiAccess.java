@@ -9,6 +9,6 @@ package io.claudeflow.swarm.agent.script;
 public record ScriptApiAccess(String url, String token) {
     @Override
     public String toString() {
-        return "DoorKey[" + url + ", ****]";
+        return "ScriptApiAccess[" + url + ", ****]";
     }
 }

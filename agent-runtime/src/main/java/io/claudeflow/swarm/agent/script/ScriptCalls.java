@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.script;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.knowledge.RunKnowledge;
 import io.claudeflow.swarm.agent.message.IncomingMessage;
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,8 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Everything that a running script can request from its agent. Called on the agent's context. Failures are SwarmExceptions. */
 public interface ScriptCalls {
-    /** Reports progress; of several reports in a short time only the last is sent to the hive-mind. */
-    void progress(Percent percent, String message);
+    /** Another attempt has replaced this run, so its calls are rejected. */
+    ErrorCode FENCED = new ErrorCode("Fenced", ErrorCode.Blame.USER);
+
+    /** Reports progress from 0 to 100; of several reports in a short time only the last is sent to the hive-mind. */
+    void progress(int percent, String message);
 
     /**
      * Takes a checkpoint: copies the files, then saves the data. Completes with the number when the ledger has it, however long the

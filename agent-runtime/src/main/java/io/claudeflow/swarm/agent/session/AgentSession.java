@@ -99,10 +99,14 @@ public final class AgentSession {
             case CHECKPOINT_ACK -> steps.checkpointed(frame.getCheckpointAck());
             case DELIVERY -> steps.messages().delivered(frame.getDelivery());
             case RELAYED -> steps.messages().relayed(frame.getRelayed());
-            case BALLOT_ANSWER -> steps.voted(frame.getBallotAnswer());
-            case VARIABLES -> steps.read(frame.getVariables());
-            case RESULT_PAGE -> steps.read(frame.getResultPage());
-            case TASK_SUBMITTED -> steps.submitted(frame.getTaskSubmitted());
+            case BALLOT_ANSWER -> steps.requestsOf(frame.getBallotAnswer().getStep())
+                    .ifPresent(requests -> requests.answered(frame.getBallotAnswer()));
+            case VARIABLES -> steps.requestsOf(frame.getVariables().getStep())
+                    .ifPresent(requests -> requests.answered(frame.getVariables()));
+            case RESULT_PAGE -> steps.requestsOf(frame.getResultPage().getStep())
+                    .ifPresent(requests -> requests.answered(frame.getResultPage()));
+            case TASK_SUBMITTED -> steps.requestsOf(frame.getTaskSubmitted().getStep())
+                    .ifPresent(requests -> requests.answered(frame.getTaskSubmitted()));
             case CANCEL_STEP -> steps.cancel(frame.getCancelStep());
             case DRAIN -> drain(frame.getDrain());
             default -> {

@@ -19,11 +19,11 @@ import java.util.stream.IntStream;
  * Fetches the full results of the steps that this step depends on. Results too long for the ledger are read from the shared memory. Used on
  * one Vert.x context.
  *
- * @param pages   reads results that did not fit into the assignment
+ * @param requests reads results that did not fit into the assignment
  * @param kept    what earlier steps on this agent have read that way
  * @param patient whether it may wait for the shared memory
  */
-record EarlierResults(ResultPages pages, KeptResults kept, LongResults results, BooleanSupplier patient,
+record EarlierResults(StepRequests requests, KeptResults kept, LongResults results, BooleanSupplier patient,
         RunOutput output) {
     /** Limit for all results of one subtask, in bytes, because the agent holds them in memory. */
     private static final long MAX_BYTES = 8 << 20;
@@ -36,7 +36,6 @@ record EarlierResults(ResultPages pages, KeptResults kept, LongResults results, 
 
     /** Empty if the result cannot be used. A program that reads it without the script naming it then finds nothing, instead of wrong data. */
     private Future<Optional<EarlierResult>> one(Input input) {
-
         return read(input).map(Optional::of).recover(cause -> {
             var sentence = String.valueOf(cause.getMessage());
             if (input.getRequired()) {
@@ -57,7 +56,7 @@ record EarlierResults(ResultPages pages, KeptResults kept, LongResults results, 
         }
         return input.getLeftOut() == 0
                 ? one(input, input.getSaidList())
-                : kept.of(pages.step(), input, () -> pages.read(input.getFile()).compose(all -> one(input, all)));
+                : kept.of(requests.step(), input, () -> requests.readResults(input.getFile()).compose(all -> one(input, all)));
     }
 
     private static SwarmException flawed(Input input, String flaw) {

@@ -3,16 +3,17 @@ package io.claudeflow.swarm.agent.session;
 import com.google.protobuf.ByteString;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointSeries;
 import io.claudeflow.swarm.agent.executor.AgentFields;
-import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
 import io.claudeflow.swarm.agent.executor.LlmStep;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.agent.script.LastActivity;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
-import io.claudeflow.swarm.agent.script.ScriptApiCodes;
+import io.claudeflow.swarm.agent.script.ScriptCalls;
 import io.claudeflow.swarm.agent.script.Submission;
 import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.agent.v1.Accept;
@@ -28,6 +29,7 @@ import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.agent.v1.SubmitTask;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +124,7 @@ final class Frames {
                 .build();
     }
 
-    static AgentFrame submit(Step step, long number, String name, Submission submission) {
+    static AgentFrame.Builder submit(Step step, long number, String name, Submission submission) {
         var frame = SubmitTask.newBuilder()
                 .setStep(step)
                 .setNumber(number)
@@ -134,13 +136,20 @@ final class Frames {
                 .setAgentName(submission.agentName())
                 .addAllRequiredCapabilities(submission.capabilities());
         submission.priority().ifPresent(frame::setPriority);
-        return AgentFrame.newBuilder().setSubmitTask(frame).build();
+        return AgentFrame.newBuilder().setSubmitTask(frame);
+    }
+
+    /** The value of an answer, or a failure if the answer has an error code. */
+    static <T> Future<T> unlessRefused(T value, String code, String message) {
+        return code.isEmpty()
+                ? Future.succeededFuture(value)
+                : Future.failedFuture(new SwarmException(code(code), message));
     }
 
     /** The error code of that name. Other codes are blamed on the user. */
     static ErrorCode code(String name) {
         var known = List.of(ErrorCode.INVALID, ErrorCode.FORBIDDEN, ErrorCode.NOT_FOUND, ErrorCode.UNAVAILABLE,
-                ErrorCode.EXHAUSTED, ErrorCode.INDETERMINATE, ErrorCode.INTERNAL, ScriptApiCodes.FENCED,
+                ErrorCode.EXHAUSTED, ErrorCode.INDETERMINATE, ErrorCode.INTERNAL, ScriptCalls.FENCED,
                 ErrorCode.TOO_LARGE);
         return known.stream().filter(code -> code.name().equals(name)).findFirst().orElseGet(() -> unknown(name));
     }

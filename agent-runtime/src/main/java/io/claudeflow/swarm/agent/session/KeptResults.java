@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.agent.session;
 
 import io.claudeflow.swarm.agent.executor.EarlierResult;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.mesh.agent.v1.Input;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.vertx.core.Future;
-import java.util.LinkedHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -12,13 +12,12 @@ import java.util.function.Supplier;
  * same ones. The results of a subtask that has ended change only in a retry. Used on one Vert.x context.
  */
 final class KeptResults {
-    /** Most characters of all results together, and most results. */
-    private static final long MAX_CHARS = 8 << 20;
+    /** The limits for all results together. A short result counts as an equal share of the characters. */
+    private static final int MAX_CHARS = 8 << 20;
     private static final int MAX_RESULTS = 64;
 
-    /** The least recently used first. */
-    private final LinkedHashMap<Key, EarlierResult> kept = new LinkedHashMap<>();
-    private long chars;
+    private final LruCache<Key, EarlierResult> kept = new LruCache<>(MAX_CHARS,
+            result -> Math.max(result.value().length(), MAX_CHARS / MAX_RESULTS));
 
     private record Key(long epoch, String taskUid, String file, long generation, long bytes) {}
 
@@ -26,20 +25,8 @@ final class KeptResults {
     Future<EarlierResult> of(Step step, Input input, Supplier<Future<EarlierResult>> read) {
         var key = new Key(step.getEpoch(), step.getTaskUid(), input.getFile(), input.getGeneration(),
                 input.getLeftOut());
-        var known = kept.get(key);
-        if (known != null) {
-            kept.putLast(key, known);
-            return Future.succeededFuture(known);
-        }
-        return read.get().onSuccess(result -> keep(key, result));
-    }
-
-    private void keep(Key key, EarlierResult result) {
-        if (kept.putIfAbsent(key, result) == null) {
-            chars += result.value().length();
-            while (chars > MAX_CHARS || kept.size() > MAX_RESULTS) {
-                chars -= kept.pollFirstEntry().getValue().value().length();
-            }
-        }
+        return kept.find(key)
+                .map(Future::succeededFuture)
+                .orElseGet(() -> read.get().onSuccess(result -> kept.put(key, result)));
     }
 }

@@ -18,8 +18,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -31,23 +29,22 @@ import org.jspecify.annotations.Nullable;
  * leader, until it is answered or times out; the receiver removes duplicates. Used on one Vert.x context.
  */
 final class Messages {
-    static final int MAX_OPEN_MESSAGES = 1_000;
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final PendingRequests.Terms TERMS = new PendingRequests.Terms(1_000,
+            "messages of this agent wait to be taken", Duration.ofSeconds(10), "the message may or may not have come");
     private static final long AGAIN_MILLIS = 250;
 
     private final Context context;
     private final Consumer<AgentFrame> out;
     private final SessionCounts counts;
     private final Inbox inbox = new Inbox(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-    private final Map<String, Open> open = new LinkedHashMap<>();
+    private final PendingRequests<String, Relayed> open;
     private final Map<String, Promise<IncomingMessage>> questions = new HashMap<>();
-
-    private record Open(Message message, Promise<Integer> agents, AwakeTimer timer) {}
 
     Messages(Context context, Consumer<AgentFrame> out, SessionCounts counts) {
         this.context = context;
         this.out = out;
         this.counts = counts;
+        open = new PendingRequests<>(context, out, TERMS);
     }
 
     Inbox inbox() {
@@ -87,47 +84,18 @@ final class Messages {
     }
 
     private Future<Integer> say(Message message) {
-        if (open.size() >= MAX_OPEN_MESSAGES) {
-            return Future.failedFuture(new SwarmException(ErrorCode.EXHAUSTED,
-                    MAX_OPEN_MESSAGES + " messages of this agent wait to be taken; wait for some of them"));
-        }
-        Promise<Integer> agents = Promise.promise();
-        var timer = AwakeTimer.start(context.owner(), DEADLINE, () -> {
-            open.remove(message.getId());
-            agents.tryFail(new SwarmException(ErrorCode.INDETERMINATE, "no answer within " + Durations.format(DEADLINE)
-                    + ": the message may or may not have come"));
-        });
-        open.put(message.getId(), new Open(message, agents, timer));
-        say(AgentFrame.newBuilder().setMessage(message));
-        return agents.future();
-    }
-
-    private void say(AgentFrame.Builder frame) {
-        out.accept(frame.build());
+        return open.send(message.getId(), AgentFrame.newBuilder().setMessage(message))
+                .compose(answer -> Frames.unlessRefused(answer.getAgents(), answer.getCode(), answer.getText()))
+                .onSuccess(_ -> counts.messages().increment());
     }
 
     /** The gateway's answer to a message. After a temporary failure the message is sent again until its deadline. */
     void relayed(Relayed answer) {
-        var waiting = open.get(answer.getId());
-        if (waiting == null) {
-            return;
-        }
         var code = answer.getCode();
         if (code.equals(ErrorCode.UNAVAILABLE.name()) || code.equals(ErrorCode.EXHAUSTED.name())) {
-            context.owner().setTimer(AGAIN_MILLIS, _ -> {
-                if (open.containsKey(answer.getId())) {
-                    say(AgentFrame.newBuilder().setMessage(waiting.message()));
-                }
-            });
-            return;
-        }
-        open.remove(answer.getId());
-        waiting.timer().cancel();
-        if (code.isEmpty()) {
-            counts.message();
-            waiting.agents().tryComplete(answer.getAgents());
+            context.owner().setTimer(AGAIN_MILLIS, _ -> open.sendAgain(answer.getId()));
         } else {
-            waiting.agents().tryFail(new SwarmException(Frames.code(code), answer.getText()));
+            open.answer(answer.getId(), answer);
         }
     }
 
@@ -146,11 +114,11 @@ final class Messages {
         } else if (!inbox.put(incoming)) {
             answer.setCode(ErrorCode.EXHAUSTED.name()).setText("its inbox is full: nobody reads there");
         }
-        say(AgentFrame.newBuilder().setReceived(answer));
+        out.accept(AgentFrame.newBuilder().setReceived(answer).build());
     }
 
     /** Sends all unanswered messages again, to a new leader. */
     void sayAgain() {
-        List.copyOf(open.values()).forEach(waiting -> say(AgentFrame.newBuilder().setMessage(waiting.message())));
+        open.sendAgain();
     }
 }

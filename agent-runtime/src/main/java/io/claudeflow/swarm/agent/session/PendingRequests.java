@@ -12,83 +12,68 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
-/** Requests of one step to the hive-mind that are not answered yet, numbered from 1; at most {@value #MAX_OPEN_REQUESTS}. Used on one Vert.x context. */
-abstract sealed class PendingRequests<T> permits PendingBallots, PendingSubmissions, ReferencedVariables, ResultPages {
-    static final int MAX_OPEN_REQUESTS = 64;
-
+/**
+ * Requests to the hive-mind that are not answered yet, by their keys. {@code A} is the type of an answer. Used on one Vert.x context.
+ */
+final class PendingRequests<K, A> {
     private final Context context;
     private final Consumer<AgentFrame> out;
-    private final Duration deadline;
-    private final String what;
-    private final String unknown;
-    private final Map<Long, Open<T>> open = new LinkedHashMap<>();
-    private long number;
-
-    private record Open<T>(AgentFrame frame, Promise<T> answer, AwakeTimer timer) {}
+    private final Terms terms;
+    private final Map<K, Open<A>> open = new LinkedHashMap<>();
 
     /**
-     * @param what    names the requests in error messages, in the plural
+     * @param tooMany follows {@code maxOpen} in the error message for a further request
      * @param unknown explains in the error message what a missing answer means
      */
-    PendingRequests(Context context, Consumer<AgentFrame> out, Duration deadline, String what, String unknown) {
+    record Terms(int maxOpen, String tooMany, Duration deadline, String unknown) {}
+
+    private record Open<A>(AgentFrame frame, Promise<A> answer) {}
+
+    PendingRequests(Context context, Consumer<AgentFrame> out, Terms terms) {
         this.context = context;
         this.out = out;
-        this.deadline = deadline;
-        this.what = what;
-        this.unknown = unknown;
+        this.terms = terms;
     }
 
     /** Sends a request. Fails with Exhausted when too many are unanswered, and with Indeterminate when no answer comes in time. */
-    Future<T> say(LongFunction<AgentFrame> question) {
-        if (open.size() >= MAX_OPEN_REQUESTS) {
+    Future<A> send(K key, AgentFrame.Builder request) {
+        if (open.size() >= terms.maxOpen()) {
             return Future.failedFuture(new SwarmException(ErrorCode.EXHAUSTED,
-                    MAX_OPEN_REQUESTS + " " + what + " of this step wait for their answer; wait for some of them"));
+                    terms.maxOpen() + " " + terms.tooMany() + "; wait for some of them"));
         }
-        long mine = ++number;
-        var frame = question.apply(mine);
-        Promise<T> answer = Promise.promise();
-        var timer = AwakeTimer.start(context.owner(), deadline, () -> {
-            open.remove(mine);
-            answer.tryFail(new SwarmException(ErrorCode.INDETERMINATE,
-                    "no answer within " + Durations.format(deadline) + ": " + unknown));
+        Promise<A> answer = Promise.promise();
+        var timer = AwakeTimer.start(context.owner(), terms.deadline(),
+                () -> answer.tryFail(new SwarmException(ErrorCode.INDETERMINATE,
+                        "no answer within " + Durations.format(terms.deadline()) + ": " + terms.unknown())));
+        open.put(key, new Open<>(request.build(), answer));
+        var answered = answer.future().andThen(_ -> {
+            open.remove(key);
+            timer.cancel();
         });
-        open.put(mine, new Open<>(frame, answer, timer));
-        out.accept(frame);
-        return answer.future();
+        sendAgain(key);
+        return answered;
     }
 
-    /** False when the request is no longer open. */
-    boolean complete(long question, T answer) {
-        var waiting = take(question);
-        return waiting != null && waiting.answer().tryComplete(answer);
+    /** Does nothing if the request is no longer open. */
+    void answer(K key, A answer) {
+        Optional.ofNullable(open.get(key)).ifPresent(request -> request.answer().tryComplete(answer));
     }
 
-    void fail(long question, SwarmException cause) {
-        var waiting = take(question);
-        if (waiting != null) {
-            waiting.answer().tryFail(cause);
-        }
-    }
-
-    private @Nullable Open<T> take(long question) {
-        var waiting = open.remove(question);
-        if (waiting != null) {
-            waiting.timer().cancel();
-        }
-        return waiting;
+    /** Does nothing if the request is no longer open. */
+    void sendAgain(K key) {
+        Optional.ofNullable(open.get(key)).map(Open::frame).ifPresent(out);
     }
 
     /** Sends all unanswered requests again, to a new leader. */
-    void sayAgain() {
-        open.values().forEach(waiting -> out.accept(waiting.frame()));
+    void sendAgain() {
+        open.values().stream().map(Open::frame).toList().forEach(out);
     }
 
-    /** Fails all unanswered requests, because the step has ended. */
+    /** Fails all unanswered requests. */
     void end(SwarmException reason) {
-        List.copyOf(open.keySet()).forEach(question -> fail(question, reason));
+        List.copyOf(open.values()).forEach(request -> request.answer().tryFail(reason));
     }
 }

@@ -5,7 +5,6 @@ import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointFolders;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointSeries;
 import io.claudeflow.swarm.agent.executor.EarlierResult;
-import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.LlmStep;
 import io.claudeflow.swarm.agent.executor.StepExecutor;
 import io.claudeflow.swarm.agent.executor.StepInputs;
@@ -18,10 +17,9 @@ import io.claudeflow.swarm.agent.message.IncomingMessage;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.agent.script.GatewayRun;
+import io.claudeflow.swarm.agent.script.LastActivity;
 import io.claudeflow.swarm.agent.script.OutgoingMessage;
-import io.claudeflow.swarm.agent.script.Percent;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
-import io.claudeflow.swarm.agent.script.ScriptApiCodes;
 import io.claudeflow.swarm.agent.script.ScriptCalls;
 import io.claudeflow.swarm.agent.script.StepInfo;
 import io.claudeflow.swarm.agent.script.Submission;
@@ -29,15 +27,13 @@ import io.claudeflow.swarm.agent.workspace.InputSources;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
-import io.claudeflow.swarm.mesh.agent.v1.BallotAnswer;
-import io.claudeflow.swarm.mesh.agent.v1.ResultPage;
-import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
 import io.claudeflow.swarm.mesh.agent.v1.Variables;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.environment.Borrowed;
@@ -67,10 +63,8 @@ final class RunningStep implements ScriptCalls {
     private final StepReports reports;
     private final RunOutput output;
     private final StepCheckpoints checkpoints;
-    private final PendingSubmissions submissions;
-    private final PendingBallots ballots;
-    private final ResultPages pages;
-    private final ReferencedVariables variables;
+    private final StepRequests requests;
+    private final Supplier<Span> ballotSpans;
     private final Messages messages;
     private final RunKnowledge knowledge;
     private final GatewayRun gateway;
@@ -98,27 +92,21 @@ final class RunningStep implements ScriptCalls {
                 assign.getLastPercent(), out);
         this.output = reports.output();
         this.checkpoints = new StepCheckpoints(context, assign, folders(tools, assign), out, output, counts);
-        this.submissions = new PendingSubmissions(context, step, assign.getName(), out, counts,
-                PendingSubmissions.DEADLINE);
-        this.ballots = new PendingBallots(context, step,
-                () -> tools.tracer().start("cast ballot", trace, Map.of("swarm.agent", agent)), out);
+        this.requests = new StepRequests(context, step, out, counts, StepRequests.CHANGE_DEADLINE);
+        this.ballotSpans = () -> tools.tracer().start("cast ballot", trace, Map.of("swarm.agent", agent));
         this.messages = messages;
         this.knowledge = new RunKnowledge(tools.findings(), assign.getName(), step.getAttempt(), assign.getScript(),
                 assign.getEnvironmentMap().get(AgentVariables.LAST_FAILURE));
-        this.gateway = new GatewayRun(key, trace.header(),
-                activity::asked, activity::answered, output.waits());
-        gateway.maskRequests(output::maskForModel);
+        this.gateway = new GatewayRun(key, trace.header(), assign.getLanguageModel(), activity, output);
         this.token = tools.runTokens().admit(this);
         var scriptApi = new ScriptApiAccess(tools.url().get(), token);
-        this.pages = new ResultPages(context, step, out);
-        var earlier = new EarlierResults(pages, kept, tools.results(), () -> !hurried, output)
+        var earlier = new EarlierResults(requests, kept, tools.results(), () -> !hurried, output)
                 .of(assign.getInputsList());
-        this.variables = new ReferencedVariables(context, step, out);
         var files = assign.hasLlm() || assign.getArtifactsCount() > 0 || !assign.getWorkspace().isEmpty()
                 || !assign.getAgentFields().isEmpty()
                         ? files(context, key)
                         : null;
-        var values = new PrivateValues(tools, output);
+        var start = new StepStart(context, tools, assign, requests, gateway);
         var request = Frames.request(assign, agent, trace, activity, scriptApi, new StepInputs() {
             @Override
             public Optional<CheckpointData> prepare() throws IOException {
@@ -137,7 +125,7 @@ final class RunningStep implements ScriptCalls {
 
             @Override
             public @Nullable Borrowed borrowed() {
-                return values.borrowed();
+                return start.borrowed();
             }
 
             @Override
@@ -146,8 +134,7 @@ final class RunningStep implements ScriptCalls {
             }
         }, assign.hasLlm() ? new LlmStep(assign.getLlm(), this, checkpoints::take) : null);
 
-        this.run = new StepStart(context, assign, values, variables, tools.models(), gateway).start(request,
-                whole -> executor.start(whole, reports));
+        this.run = start.run(request, whole -> executor.start(whole, reports));
         this.outcome = run.outcome()
                 .map(this::explained)
                 .compose(this::learned)
@@ -160,7 +147,7 @@ final class RunningStep implements ScriptCalls {
     private RunFiles files(Context context, StepKey key) {
         var memory = new ArchiveClient(tools.artifacts(), () -> !hurried, output);
         Supplier<Map<String, String>> referenced = () -> Future
-                .<Variables>future(read -> context.runOnContext(_ -> variables.read(output.waits()).onComplete(read)))
+                .<Variables>future(read -> context.runOnContext(_ -> requests.readVariables(output.waits()).onComplete(read)))
                 .await()
                 .getInputsMap();
         return new RunFiles(key, assign, memory,
@@ -258,26 +245,20 @@ final class RunningStep implements ScriptCalls {
 
     /** Another attempt has replaced this one. */
     void fenced(String reason) {
-        end(new SwarmException(ScriptApiCodes.FENCED, reason));
+        end(new SwarmException(FENCED, reason));
     }
 
     private void end(SwarmException reason) {
         tools.runTokens().dismiss(token);
         checkpoints.end(reason);
-        submissions.end(reason);
-        pages.end(reason);
-        variables.end(reason);
-        ballots.end(reason);
+        requests.end(reason);
         readers.forEach(messages.inbox()::leave);
         readers.clear();
     }
 
     void sayAgain() {
         checkpoints.sayAgain();
-        submissions.sayAgain();
-        pages.sayAgain();
-        variables.sayAgain();
-        ballots.sayAgain();
+        requests.sendAgain();
         reports.sayAgain();
     }
 
@@ -285,26 +266,14 @@ final class RunningStep implements ScriptCalls {
         checkpoints.acknowledged(number);
     }
 
-    void read(ResultPage page) {
-        pages.answered(page);
-    }
-
-    void read(Variables answer) {
-        variables.answered(answer);
-    }
-
-    void submitted(TaskSubmitted answer) {
-        submissions.answered(answer);
-    }
-
-    void voted(BallotAnswer answer) {
-        ballots.answered(answer);
+    StepRequests requests() {
+        return requests;
     }
 
     @Override
-    public void progress(Percent percent, String message) {
+    public void progress(int percent, String message) {
         activity.beat();
-        reports.progress(percent.value(), output.mask().on(message));
+        reports.progress(percent, output.mask().on(message));
     }
 
     @Override
@@ -312,7 +281,7 @@ final class RunningStep implements ScriptCalls {
         return assign.hasLlm()
                 ? Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN,
                         "the checkpoints of executor llm hold its conversation"))
-                : asked(() -> checkpoints.take(data));
+                : activity.suspendedFor(() -> checkpoints.take(data));
     }
 
     @Override
@@ -322,27 +291,29 @@ final class RunningStep implements ScriptCalls {
 
     @Override
     public Future<String> submit(Submission submission) {
-        return asked(() -> submissions.submit(submission));
+        return activity.suspendedFor(() -> requests.submit(assign.getName(), submission));
     }
 
     @Override
     public Future<Integer> vote(String decision, String choice, String reason) {
-        return asked(() -> ballots.cast(decision, choice, reason));
+        var span = ballotSpans.get();
+        return activity.suspendedFor(() -> requests.vote(decision, choice, reason)).onSuccess(_ -> span.end())
+                .onFailure(failure -> span.fail(String.valueOf(failure.getMessage())));
     }
 
     @Override
     public Future<Integer> say(OutgoingMessage outgoing) {
-        return asked(() -> messages.say(outgoing, null));
+        return activity.suspendedFor(() -> messages.say(outgoing, null));
     }
 
     @Override
     public Future<IncomingMessage> ask(OutgoingMessage outgoing, Duration wait) {
-        return asked(() -> messages.ask(outgoing, wait));
+        return activity.suspendedFor(() -> messages.ask(outgoing, wait));
     }
 
     @Override
     public Future<IncomingMessage> receive(String topic, @Nullable Duration wait, BooleanSupplier gone) {
-        return asked(() -> {
+        return activity.suspendedFor(() -> {
             Promise<IncomingMessage> received = Promise.promise();
             var incoming = received.future();
             var reader = new Inbox.Reader(topic, () -> !gone.getAsBoolean() && !incoming.isComplete(),
@@ -370,12 +341,12 @@ final class RunningStep implements ScriptCalls {
                     "there is nothing to answer: this script has received no question"));
         }
         question = null;
-        return asked(() -> messages.say(new OutgoingMessage(asked.from(), asked.topic(), text), asked));
+        return activity.suspendedFor(() -> messages.say(new OutgoingMessage(asked.from(), asked.topic(), text), asked));
     }
 
     @Override
     public <T> Future<T> knowing(Function<RunKnowledge, Future<T>> call) {
-        return asked(() -> Future.succeededFuture(knowledge).compose(call));
+        return activity.suspendedFor(() -> call.apply(knowledge));
     }
 
     @Override
@@ -389,11 +360,5 @@ final class RunningStep implements ScriptCalls {
     @Override
     public GatewayRun gateway() {
         return gateway;
-    }
-
-    /** While a script waits for an answer from the agent, its heartbeat timeout does not run. */
-    private <T> Future<T> asked(Supplier<Future<T>> question) {
-        activity.asked();
-        return question.get().onComplete(_ -> activity.answered());
     }
 }

@@ -144,7 +144,7 @@ final class StepCheckpoints {
     private void tell(CopyResult copied) {
         var problem = copied instanceof CopyResult.Refused(String reason) ? reason : "";
         if (!problem.isEmpty()) {
-            counts.failedCheckpoint();
+            counts.failedCheckpoints().increment();
         }
         if (!problem.isEmpty() && !problem.equals(lastProblem)) {
             output.warn("no checkpoint was taken: " + problem);
@@ -160,7 +160,7 @@ final class StepCheckpoints {
 
     void acknowledged(long number) {
         if (series.acknowledged(number)) {
-            counts.checkpoint();
+            counts.checkpoints().increment();
         }
     }
 

@@ -8,14 +8,11 @@ import io.claudeflow.swarm.agent.output.LogStore;
 import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.workspace.InputSources;
-import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.sandbox.Volumes;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,14 +35,7 @@ public record StepDependencies(Map<ExecutorType, StepExecutor> executors, RunTok
         LongResults results, FindingStore findings, ArtifactStore artifacts, InputSources.Shared inputs,
         @Nullable LogStore logs, Tracer tracer, Map<String, String> podSecrets, @Nullable Path dataDirectory,
         ModelLookup models) {
-    StepExecutor executor(ExecutorType kind) {
-        return Objects.requireNonNull(executors.get(kind), () -> "no implementation of executor " + kind.word());
-    }
-
-    /** Masks the secrets of a step, and those of the pod. */
-    SecretMask mask(Map<String, String> ofStep) {
-        var secrets = new HashMap<>(podSecrets);
-        secrets.putAll(ofStep);
-        return new SecretMask(secrets);
+    StepExecutor executor(String name) {
+        return ExecutorType.of(name).map(executors::get).orElseThrow();
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.session;
 
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import java.util.LinkedHashMap;
@@ -17,19 +18,10 @@ final class StepTable<R> {
 
     private final Map<Step, R> running = new LinkedHashMap<>();
     private final Map<Step, List<AgentFrame>> unacknowledged = new LinkedHashMap<>();
-    private final Map<Step, Boolean> done = new Last();
-    private final Map<Step, Boolean> refused = new Last();
-    private final Map<Step, Boolean> begun = new Last();
-    private final Map<Step, Boolean> handedBack = new Last();
-
-    private static final class Last extends LinkedHashMap<Step, Boolean> {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Step, Boolean> eldest) {
-            return size() > REMEMBERED;
-        }
-    }
+    private final LruCache<Step, Boolean> done = new LruCache<>(REMEMBERED);
+    private final LruCache<Step, Boolean> refused = new LruCache<>(REMEMBERED);
+    private final LruCache<Step, Boolean> begun = new LruCache<>(REMEMBERED);
+    private final LruCache<Step, Boolean> handedBack = new LruCache<>(REMEMBERED);
 
     /** How to answer an assignment. */
     sealed interface Decision {
@@ -66,14 +58,14 @@ final class StepTable<R> {
             return new Decision.Runs();
         } else if (words != null) {
             return new Decision.Ended(words);
-        } else if (done.containsKey(step)) {
+        } else if (done.find(step).isPresent()) {
             return new Decision.Refuse("the step is done and its result was acknowledged");
-        } else if (handedBack.containsKey(step)) {
+        } else if (handedBack.find(step).isPresent()) {
             return new Decision.GivenBack();
-        } else if (begun.containsKey(step)) {
+        } else if (begun.find(step).isPresent()) {
             // A new leader may assign an attempt again that the previous leader has ended. An attempt is started only once.
             return new Decision.Refuse("the step was begun and discarded");
-        } else if (refused.containsKey(step)) {
+        } else if (refused.find(step).isPresent()) {
             return new Decision.Refuse("the step was refused before");
         } else if (draining) {
             return new Decision.Refuse("the agent is draining");
@@ -122,7 +114,7 @@ final class StepTable<R> {
 
     /** The ledger has recorded the result or the hand-back, or does not need it. */
     void acknowledged(Step step) {
-        if (unacknowledged.remove(step) != null && !handedBack.containsKey(step)) {
+        if (unacknowledged.remove(step) != null && handedBack.find(step).isEmpty()) {
             done.put(step, true);
         }
     }
@@ -147,7 +139,7 @@ final class StepTable<R> {
 
     /** Whether the step's result was acknowledged; only the last {@value #REMEMBERED} steps are remembered. */
     boolean done(Step step) {
-        return done.containsKey(step);
+        return done.find(step).isPresent();
     }
 
     List<Step> keys() {

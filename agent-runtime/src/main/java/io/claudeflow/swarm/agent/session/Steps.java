@@ -1,21 +1,15 @@
 package io.claudeflow.swarm.agent.session;
 
-import io.claudeflow.swarm.agent.executor.AgentFields;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.kit.trace.Span;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
-import io.claudeflow.swarm.mesh.agent.v1.BallotAnswer;
 import io.claudeflow.swarm.mesh.agent.v1.CancelStep;
 import io.claudeflow.swarm.mesh.agent.v1.CheckpointAck;
 import io.claudeflow.swarm.mesh.agent.v1.Outcome;
 import io.claudeflow.swarm.mesh.agent.v1.ResultAck;
-import io.claudeflow.swarm.mesh.agent.v1.ResultPage;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
-import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
-import io.claudeflow.swarm.mesh.agent.v1.Variables;
-import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -23,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -99,26 +94,14 @@ final class Steps {
 
     private void start(Assign assign, String agent) {
         var step = assign.getStep();
-        var executor = ExecutorType.of(assign.getExecutor());
-        if (executor.isEmpty()) {
-            notStarted(step, "executor: '" + assign.getExecutor() + "' is not known to this agent; allowed is "
-                    + ExecutorType.allowed());
-            return;
-        }
-        try {
-            var _ = AgentFields.read(assign.getAgentFields());
-        } catch (IllegalArgumentException e) {
-            notStarted(step, "this agent cannot read the task (" + e.getMessage()
-                    + "); give it the image of the operator's release");
-            return;
-        }
+        var executor = tools.executor(assign.getExecutor());
         var span = tools.tracer()
                 .start("run step", TraceContext.parse(assign.getTraceparent()),
                         Map.of("swarm.task", assign.getName(), "swarm.namespace", assign.getNamespace(), "swarm.agent",
                                 agent, "swarm.attempt", Integer.toString(step.getAttempt())));
         RunningStep running;
         try {
-            running = new RunningStep(context, tools, tools.executor(executor.get()), assign, agent, span.context(),
+            running = new RunningStep(context, tools, executor, assign, agent, span.context(),
                     this::say, messages, counts, kept);
         } catch (IllegalArgumentException e) {
             span.fail(String.valueOf(e.getMessage()));
@@ -214,20 +197,9 @@ final class Steps {
         table.running(ack.getStep()).ifPresent(running -> running.checkpointed(ack.getNumber()));
     }
 
-    void voted(BallotAnswer answer) {
-        table.running(answer.getStep()).ifPresent(running -> running.voted(answer));
-    }
-
-    void read(ResultPage page) {
-        table.running(page.getStep()).ifPresent(running -> running.read(page));
-    }
-
-    void read(Variables answer) {
-        table.running(answer.getStep()).ifPresent(running -> running.read(answer));
-    }
-
-    void submitted(TaskSubmitted answer) {
-        table.running(answer.getStep()).ifPresent(running -> running.submitted(answer));
+    /** Empty if the step does not run. */
+    Optional<StepRequests> requestsOf(Step step) {
+        return table.running(step).map(RunningStep::requests);
     }
 
     void acknowledged(ResultAck ack) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,9 +39,8 @@ public final class ArchiveCache {
 
     private static final class Cached {
         private final Path file;
-        private volatile @Nullable NavigableMap<String, FileVersion> files;
+        private volatile ZipFiles.@Nullable Index index;
         private volatile long bytes;
-        private volatile List<String> emptyFolders = List.of();
         private volatile List<Submodules.Submodule> submodules = List.of();
         private int users;
 
@@ -48,23 +48,21 @@ public final class ArchiveCache {
             this.file = file;
         }
 
-        synchronized NavigableMap<String, FileVersion> read(Source source) throws IOException {
-            var known = files;
+        synchronized ZipFiles.Index read(Source source) throws IOException {
+            var known = index;
             if (known == null) {
                 Files.deleteIfExists(file);
                 source.fetch(file);
                 bytes = Files.size(file);
-                var index = ZipFiles.index(file);
-                emptyFolders = index.emptyFolders();
-                known = index.files();
-                files = known;
+                known = ZipFiles.index(file);
+                index = known;
             }
             return known;
         }
 
         int count() {
-            var known = files;
-            return known == null ? 0 : known.size();
+            var known = index;
+            return known == null ? 0 : known.files().size();
         }
     }
 
@@ -97,12 +95,12 @@ public final class ArchiveCache {
 
         NavigableMap<String, FileVersion> read(String key, Source source) throws IOException {
             held.add(acquire(key));
-            return held.getLast().read(source);
+            return held.getLast().read(source).files();
         }
 
         /** Those of the archive that was read last. */
         List<String> emptyFolders() {
-            return held.getLast().emptyFolders;
+            return Objects.requireNonNull(held.getLast().index).emptyFolders();
         }
 
         /** Call it in the source of an archive of a commit, so that later runs know its submodules too. */
@@ -165,7 +163,7 @@ public final class ArchiveCache {
         long files = cached.values().stream().mapToLong(Cached::count).sum();
         for (var oldest = cached.values().iterator(); oldest.hasNext();) {
             var archive = oldest.next();
-            if (archive.users == 0 && (archive.files == null || bytes > maxBytes || files > MAX_FILES)) {
+            if (archive.users == 0 && (archive.index == null || bytes > maxBytes || files > MAX_FILES)) {
                 oldest.remove();
                 bytes -= archive.bytes;
                 files -= archive.count();

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.workspace;
 
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -28,7 +28,7 @@ public final class ItemCache {
     final SpareCopies copies;
     /** The agent's own model. */
     final AnsweringModel model;
-    private final LinkedHashMap<String, SharedInputs> byTask = new LinkedHashMap<>(16, 0.75f, true);
+    private final LruCache<String, SharedInputs> byTask = new LruCache<>(MAX_TASKS);
 
     /**
      * @param digest of their names, modes and content; empty for a task without reuse
@@ -59,7 +59,7 @@ public final class ItemCache {
             NavigableMap<String, FileVersion> inputs)
             throws IOException {
         var key = taskUid + " " + isolated;
-        var known = byTask.get(key);
+        var known = byTask.find(key).orElse(null);
         if (known == null) {
             var files = new TreeMap<>(inputs);
             Optional.ofNullable(isolated).map(ItemSettings::matcher).ifPresent(files.keySet()::removeIf);
@@ -70,9 +70,6 @@ public final class ItemCache {
             known = new SharedInputs(List.copyOf(files.keySet()), settings.reuse() == null ? "" : digest(files),
                     sameContent);
             byTask.put(key, known);
-            if (byTask.size() > MAX_TASKS) {
-                byTask.pollFirstEntry();
-            }
         }
         return known;
     }

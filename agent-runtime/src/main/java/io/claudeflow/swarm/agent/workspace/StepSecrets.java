@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.workspace;
 
 import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.workspace.environment.Borrowed;
 import io.claudeflow.swarm.workspace.files.FileVersion;
@@ -11,7 +12,6 @@ import io.claudeflow.swarm.workspace.secret.HistorySecrets;
 import io.claudeflow.swarm.workspace.secret.SearchedFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class StepSecrets {
     private static final int MAX_CACHED = 16;
     private static final int MAX_SETTINGS_BYTES = 1 << 20;
     /** The steps of a task have the same inputs and the same history, which are therefore searched once. */
-    private static final LinkedHashMap<List<Object>, Found> CACHE = new LinkedHashMap<>(16, 0.75f, true);
+    private static final LruCache<List<Object>, Found> CACHE = new LruCache<>(MAX_CACHED);
 
     private final String taskUid;
     private final boolean masksOutput;
@@ -88,18 +88,10 @@ public final class StepSecrets {
 
     private void addCached(Object searched, Search search) throws IOException {
         var key = List.of(taskUid, searched);
-        Found found;
-        synchronized (CACHE) {
-            found = CACHE.get(key);
-        }
+        var found = CACHE.find(key).orElse(null);
         if (found == null) {
             found = new Found(search.run(), inputs);
-            synchronized (CACHE) {
-                CACHE.put(key, found);
-                if (CACHE.size() > MAX_CACHED) {
-                    CACHE.pollFirstEntry();
-                }
-            }
+            CACHE.put(key, found);
         }
         add(found);
     }

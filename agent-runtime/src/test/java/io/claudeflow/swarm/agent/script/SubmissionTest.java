@@ -24,7 +24,7 @@ class SubmissionTest {
 
     @Test
     void aKeyDoesNotPrintItsToken() {
-        assertEquals("DoorKey[http://127.0.0.1:1, ****]",
+        assertEquals("ScriptApiAccess[http://127.0.0.1:1, ****]",
                 new ScriptApiAccess("http://127.0.0.1:1", "secret").toString());
     }
 

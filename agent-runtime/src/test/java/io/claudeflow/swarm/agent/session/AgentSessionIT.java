@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.adapter.grpc.GrpcGateway;
+import io.claudeflow.swarm.agent.adapter.memory.MemoryFindings;
 import io.claudeflow.swarm.agent.artifact.ArtifactStore;
 import io.claudeflow.swarm.agent.executor.llm.ModelLookup;
 import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
-import io.claudeflow.swarm.agent.knowledge.FindingStore;
 import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.workspace.ArchiveCache;
@@ -79,7 +79,7 @@ class AgentSessionIT {
                 new StepDependencies(Map.of(ExecutorType.SHELL, new ShellExecutor(vertx, config)),
                         new RunTokenRegistry(),
                         () -> "http://127.0.0.1:1",
-                        Volumes.none(), new LongResults(Future::succeededFuture, null), FindingStore.NONE,
+                        Volumes.none(), new LongResults(Future::succeededFuture, null), new MemoryFindings(null),
                         ArtifactStore.NONE,
                         new InputSources.Shared(ArchiveCache.join(workspace.resolve(".swarm"), ""),
                                 new GitSource("", Map.of(), Map.of()),

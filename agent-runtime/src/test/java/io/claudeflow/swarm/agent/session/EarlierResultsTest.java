@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class EarlierResultsTest {
     private final List<AgentFrame> asked = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
-    private ResultPages pages;
+    private StepRequests pages;
     private EarlierResults results;
 
     private static Input.Builder input(String name) {
@@ -48,8 +48,8 @@ class EarlierResultsTest {
 
     @BeforeEach
     void start(Vertx vertx) {
-        pages = new ResultPages(vertx.getOrCreateContext(), Step.getDefaultInstance(),
-                asked::add);
+        pages = new StepRequests(vertx.getOrCreateContext(), Step.getDefaultInstance(),
+                asked::add, new SessionCounts(), StepRequests.CHANGE_DEADLINE);
         results = new EarlierResults(pages, new KeptResults(),
                 new LongResults(Future::succeededFuture, null),
                 () -> true, new RunOutput(told::add));

@@ -8,8 +8,9 @@ import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.llm.ModelLookup;
 import io.claudeflow.swarm.agent.llm.Model;
-import io.claudeflow.swarm.agent.output.ServiceWaits;
+import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.script.GatewayRun;
+import io.claudeflow.swarm.agent.script.LastActivity;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
@@ -30,14 +31,13 @@ class UnknownModelTest {
     private static final Model.Answer UNKNOWN = new Model.Answer(404, "{\"error\": {\"message\": \"it has strong\"}}",
             0);
 
-    private final GatewayRun run = new GatewayRun(new StepKey("u", "", 1), "", () -> {}, () -> {},
-            new ServiceWaits(_ -> {}, _ -> {}));
+    private final GatewayRun run = new GatewayRun(new StepKey("u", "", 1), "", "cheap", LastActivity.of(null),
+            new RunOutput(_ -> {}));
     private final Queue<Model.Answer> answers = new ArrayDeque<>();
 
     private Future<Void> resolve() {
-        run.select("cheap");
         return new ModelLookup(
-                (_, _, _, _, _) -> Future.succeededFuture(Objects.requireNonNullElse(answers.poll(), UNKNOWN)), OWN,
+                (_, _, _, _, _, _) -> Future.succeededFuture(Objects.requireNonNullElse(answers.poll(), UNKNOWN)), OWN,
                 Future::succeededFuture)
                 .resolve(run, Promise.<Void>promise().future());
     }

@@ -17,7 +17,7 @@ import java.util.Objects;
  *
  * <p>The arguments of the program are the port and the socket file. It uses nothing but the JDK, and no lambdas before it is ready, so that it starts quickly.
  */
-final class Relay implements Runnable {
+record Relay(ServerSocketChannel server, SocketAddress target) implements Runnable {
     /** The program prints this word, and closes its output, once it accepts connections. */
     static final String READY = "ready";
     static final String LOOPBACK = "127.0.0.1";
@@ -26,14 +26,6 @@ final class Relay implements Runnable {
     private static final long POLL_MILLIS = 200;
     /** These are the first process of the sandbox, which belongs to bubblewrap, and the relay. */
     static final int OWN_PROCESSES = 2;
-
-    private final ServerSocketChannel server;
-    private final SocketAddress target;
-
-    Relay(ServerSocketChannel server, SocketAddress target) {
-        this.server = server;
-        this.target = target;
-    }
 
     /** Ends after the last process of the command, because a process that is being stopped may still store a checkpoint. */
     static void main(String[] arguments) throws IOException, InterruptedException {

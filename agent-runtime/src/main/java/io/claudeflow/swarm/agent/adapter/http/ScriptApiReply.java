@@ -1,8 +1,9 @@
 package io.claudeflow.swarm.agent.adapter.http;
 
 import io.claudeflow.swarm.agent.message.IncomingMessage;
-import io.claudeflow.swarm.agent.script.ScriptApiCodes;
+import io.claudeflow.swarm.agent.script.ScriptCalls;
 import io.claudeflow.swarm.agent.script.StepInfo;
+import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.ErrorCode.Blame;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 record ScriptApiReply(int status, String type, Buffer body, Buffer text) {
     /** Codes of the hive-mind that are missing here count as errors of the script. */
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the agent", Map.of(
-            ScriptApiCodes.FENCED, new Kind(409),
+            ScriptCalls.FENCED, new Kind(409),
             new ErrorCode("BallotAlreadyCast", Blame.USER), new Kind(410),
             new ErrorCode("DecisionClosed", Blame.USER), new Kind(410),
             ErrorCode.EXHAUSTED, new Kind(507)));
@@ -41,14 +42,8 @@ record ScriptApiReply(int status, String type, Buffer body, Buffer text) {
 
     /** @param sender whether the text begins with a line that names the sender */
     static ScriptApiReply incoming(IncomingMessage incoming, boolean sender) {
-        var object = new JsonObject().put("id", incoming.id())
-                .put("from", incoming.from())
-                .put("topic", incoming.topic())
-                .put("text", incoming.text())
-                .put("asks", incoming.asks());
         var text = incoming.text().endsWith("\n") ? incoming.text() : incoming.text() + "\n";
-        return new ScriptApiReply(200, JSON, object.toBuffer(),
-                Buffer.buffer(sender ? incoming.from() + "\n" + text : text));
+        return document(incoming, sender ? incoming.from() + "\n" + text : text);
     }
 
     static ScriptApiReply document(Object document, String text) {
@@ -60,17 +55,10 @@ record ScriptApiReply(int status, String type, Buffer body, Buffer text) {
     }
 
     static ScriptApiReply facts(StepInfo facts) {
-        var object = new JsonObject().put("task", facts.task())
-                .put("namespace", facts.namespace())
-                .put("uid", facts.uid())
-                .put("attempt", facts.attempt())
-                .put("percent", facts.percent())
-                .put("resumes", facts.resumes())
-                .put("checkpointNumber", facts.checkpointNumber());
-        var lines = object.stream()
-                .map(entry -> entry.getKey() + ": " + entry.getValue() + "\n")
-                .collect(Collectors.joining());
-        return new ScriptApiReply(200, JSON, object.toBuffer(), Buffer.buffer(lines));
+        return document(facts, Json.MAPPER.valueToTree(facts)
+                .propertyStream()
+                .map(field -> field.getKey() + ": " + field.getValue().asText() + "\n")
+                .collect(Collectors.joining()));
     }
 
     static ScriptApiReply problem(Throwable cause) {

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.kit.http.ProblemHandler;
 import io.claudeflow.swarm.kit.http.Routes;
 import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.http.TokenHandler;
+import io.claudeflow.swarm.kit.http.UnreadableRequestException;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -36,6 +37,7 @@ public final class ScriptApiServer {
     private static final String HOST = "127.0.0.1";
     private static final int TASK_BYTES = 1 << 20;
     private static final int PROGRESS_BYTES = 64 << 10;
+    private static final int PROGRESS_MESSAGE_CHARS = 1_024;
     /** Leaves room for escaped characters in the text of a message. */
     private static final int MESSAGE_BYTES = 512 << 10;
     private static final long ALL_BYTES = Long.MAX_VALUE;
@@ -107,8 +109,14 @@ public final class ScriptApiServer {
     }
 
     private static Future<ScriptApiReply> progress(Buffer body, ScriptCalls run) {
-        var report = ProgressBody.parse(body);
-        run.progress(report.percent(), report.message());
+        var fields = JsonFields.lenient(body);
+        var percent = fields.number("percent", 0, 100);
+        var message = fields.textOrEmpty("message");
+        fields.finish();
+        if (percent == null) {
+            throw new UnreadableRequestException("percent", "is missing; allowed are 0 to 100");
+        }
+        run.progress(percent, message.substring(0, Math.min(PROGRESS_MESSAGE_CHARS, message.length())));
         return Future.succeededFuture(ScriptApiReply.nothing());
     }
 

@@ -58,12 +58,12 @@ public final class GatewayClient implements Gateway {
 
     @Override
     public Future<Model.Answer> exchange(GatewayRun run, String path, @Nullable String body, boolean repeatable,
-            Future<Void> abandoned) {
+            long attachmentTokens, Future<Void> abandoned) {
         var request = new Request(run, body == null ? HttpMethod.GET : HttpMethod.POST, path,
                 MultiMap.caseInsensitiveMultiMap(),
                 Buffer.buffer(Objects.toString(body, "")), repeatable, abandoned);
-        if (run.attachmentTokens() > 0) {
-            request.headers().set(GatewayProtocol.ATTACHMENT_TOKENS, String.valueOf(run.attachmentTokens()));
+        if (attachmentTokens > 0) {
+            request.headers().set(GatewayProtocol.ATTACHMENT_TOKENS, String.valueOf(attachmentTokens));
         }
         return send(request, response -> response.body()
                 .map(whole -> new Model.Answer(response.statusCode(), whole.toString(),
@@ -98,8 +98,8 @@ public final class GatewayClient implements Gateway {
         Exchange(Request request, Function<HttpClientResponse, Future<T>> reader) {
             this.request = request;
             this.reader = reader;
-            wait = request.run().waits().on(ServiceWaits.MODEL_GATEWAY);
-            providerWait = request.run().waits().on(ServiceWaits.MODEL_GATEWAY);
+            wait = request.run().output().waits().on(ServiceWaits.MODEL_GATEWAY);
+            providerWait = request.run().output().waits().on(ServiceWaits.MODEL_GATEWAY);
         }
 
         void abandon() {

@@ -79,7 +79,7 @@ public final class GatewayProxy implements Handler<HttpServerRequest> {
         boolean repeatable = request.method().equals(HttpMethod.GET)
                 || request.uri().startsWith(GatewayProtocol.MODELS);
         return models.resolve(run, abandoned)
-                .compose(_ -> masked(body, run.maskOfRequest()))
+                .compose(_ -> masked(body, run.output().maskForModel()))
                 .compose(masked -> client.send(
                         new GatewayClient.Request(run, request.method(), request.uri(), headers, masked, repeatable,
                                 abandoned),

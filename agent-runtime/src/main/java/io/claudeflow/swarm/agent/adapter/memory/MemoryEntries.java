@@ -15,15 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Entries of the shared memory over its HTTP API. */
-public final class MemoryEntries implements SharedEntries {
+public record MemoryEntries(MemoryClient memory) implements SharedEntries {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final Map<String, String> TEXT = Map.of(HttpReply.CONTENT_TYPE, "text/plain; charset=utf-8");
-
-    private final MemoryClient memory;
-
-    public MemoryEntries(MemoryClient memory) {
-        this.memory = memory;
-    }
 
     @Override
     public Future<String> read(String key) {
@@ -33,11 +27,6 @@ public final class MemoryEntries implements SharedEntries {
     @Override
     public Future<Void> write(String key, String text) {
         return send(HttpMethod.PUT, key, TEXT, text).mapEmpty();
-    }
-
-    @Override
-    public Future<String> list(String namespace) {
-        return read(namespace);
     }
 
     @Override

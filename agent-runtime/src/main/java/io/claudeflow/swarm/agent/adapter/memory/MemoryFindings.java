@@ -14,21 +14,20 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The findings behind the memory gateway's {@code /v1/knowledge}. */
-public final class MemoryFindings implements FindingStore {
+/**
+ * The findings behind the memory gateway's {@code /v1/knowledge}.
+ *
+ * @param memory null: the swarm has none
+ */
+public record MemoryFindings(@Nullable MemoryClient memory) implements FindingStore {
     private static final String PATH = "/v1/knowledge";
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /** The first search may wait for the embedding model, and then embed every finding. */
     private static final Duration SEARCH = Duration.ofMinutes(1);
     private static final Map<Integer, ErrorCode> CODES = Map.of(400, ErrorCode.INVALID, 422, ErrorCode.INVALID, 403,
             ErrorCode.FORBIDDEN, 404, ErrorCode.NOT_FOUND, 507, ErrorCode.EXHAUSTED);
-
-    private final MemoryClient memory;
-
-    public MemoryFindings(MemoryClient memory) {
-        this.memory = memory;
-    }
 
     @Override
     public Future<String> add(Draft draft) {
@@ -60,6 +59,10 @@ public final class MemoryFindings implements FindingStore {
     }
 
     private Future<JsonNode> send(HttpMethod method, String path, Buffer body, Duration deadline) {
+        if (memory == null) {
+            return Future.failedFuture(new SwarmException(ErrorCode.INVALID,
+                    "this swarm keeps no findings; give it spec.hiveMind.enabled: true, or spec.memory"));
+        }
         return memory.send(method, path, Map.of(), body, deadline)
                 .recover(cause -> Future.failedFuture(
                         new SwarmException(ErrorCode.UNAVAILABLE, "the shared memory: " + cause.getMessage(), cause)))

@@ -18,7 +18,7 @@ import java.util.Map;
  * Stores long results as entries of the shared memory, where all agents and users can read them for a week. Used on one Vert.x
  * context.
  */
-public final class MemoryResults implements ResultStore {
+public record MemoryResults(MemoryClient memory) implements ResultStore {
     private static final String PATH = "/v1/memory/" + AgentVariables.RESULTS + "/";
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);
@@ -26,12 +26,6 @@ public final class MemoryResults implements ResultStore {
 
     /** The error code when another agent has already stored the same result; this agent must not overwrite that entry. */
     private static final String THERE_ALREADY = "NotShared";
-
-    private final MemoryClient memory;
-
-    public MemoryResults(MemoryClient memory) {
-        this.memory = memory;
-    }
 
     @Override
     public Future<Void> keep(String taskUid, String name, byte[] result) {
@@ -61,5 +55,4 @@ public final class MemoryResults implements ResultStore {
                         : Future.failedFuture(new SwarmException(ErrorCode.INVALID,
                                 "the entry " + AgentVariables.RESULTS + "/" + name + " has been changed")));
     }
-
 }

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.adapter.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.agent.llm.ProviderSchemas;
 import io.claudeflow.swarm.agent.llm.Schemas;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -27,28 +27,17 @@ public final class JsonSchemas implements Schemas {
     private static final int SHOWN = 5;
     /** Without this, a small model does not know what is wrong, and answers with another date. */
     private static final String SAME_DATE = " (write the same date as YYYY-MM-DD)";
-    /** Their values are data, in which a field "pattern" is no regular expression. */
-    private static final Set<String> DATA_KEYWORDS = Set.of("const", "enum", "default", "examples");
     private static final Set<String> SUMMARIES = Set.of("properties", "patternProperties", "additionalProperties",
             "unevaluatedProperties", "items", "prefixItems", "additionalItems", "unevaluatedItems", "$ref", "anyOf",
             "oneOf", "allOf", "if");
 
-    /** Makes {@code \w} match letters such as ü, as it does in Pydantic, from which many schemas come. It changes the schema. */
+    /** Makes {@code \w} match letters such as ü, as it does in Pydantic, from which many schemas come. */
     private static JsonNode withUnicodePatterns(JsonNode schema) {
-        if (schema instanceof ObjectNode keywords && keywords.path("pattern").isTextual()) {
-            keywords.put("pattern", "(?U)" + keywords.path("pattern").asText());
-        }
-        if (schema.isArray()) {
-            schema.forEach(JsonSchemas::withUnicodePatterns);
-        }
-        schema.forEachEntry((keyword, value) -> {
-            if (keyword.equals("properties")) {
-                value.forEach(JsonSchemas::withUnicodePatterns);
-            } else if (!DATA_KEYWORDS.contains(keyword)) {
-                withUnicodePatterns(value);
+        return ProviderSchemas.changed(schema, part -> {
+            if (part.path("pattern").isTextual()) {
+                part.put("pattern", "(?U)" + part.path("pattern").asText());
             }
         });
-        return schema;
     }
 
     @Override
@@ -108,7 +97,7 @@ public final class JsonSchemas implements Schemas {
         try {
             var draft = schema.path("$schema").asText().contains("draft-07") ? Draft.DRAFT7 : Draft.DRAFT202012;
             var output = Validator
-                    .create(JsonSchema.of(new JsonObject(withUnicodePatterns(schema.deepCopy()).toString())),
+                    .create(JsonSchema.of(new JsonObject(withUnicodePatterns(schema).toString())),
                             new JsonSchemaOptions().setDraft(draft)
                                     .setBaseUri("https://swarm.invalid/")
                                     .setOutputFormat(OutputFormat.Basic))

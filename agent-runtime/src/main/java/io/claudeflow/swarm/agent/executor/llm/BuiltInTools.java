@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tools that every agent has, in the groups that a task names. */
-final class BuiltInTools {
+record BuiltInTools(ContextCalls agent, LlmStep step, @Nullable SharedEntries memory, BiFunction<String, Duration,
+        Tool.Output> shell, FileTools files) {
     static final String SHELL = "shell";
     static final String FILES = "files";
     /** The group that gives the file tools to a task that has not asked for them. No MCP server can have this name. */
@@ -41,26 +42,10 @@ final class BuiltInTools {
     private static final int MAX_TIMEOUT_SECONDS = 3_600;
     private static final int MAX_TASKS = 16;
 
-    private final ContextCalls agent;
-    private final LlmStep step;
-    private final @Nullable SharedEntries memory;
-    private final BiFunction<String, Duration, Tool.Output> shell;
-    private final FileTools files;
-
-    BuiltInTools(ContextCalls agent, LlmStep step, @Nullable SharedEntries memory,
-            BiFunction<String, Duration, Tool.Output> shell,
-            FileTools files) {
-        this.files = files;
-        this.agent = agent;
-        this.step = step;
-        this.memory = memory;
-        this.shell = shell;
-    }
-
     /** Throws NoAnswerException if the swarm lacks what the group needs. */
     List<Tool> of(String group) {
         return switch (group) {
-            case SHELL -> List.of(shell(), files.editTool());
+            case SHELL -> List.of(shellTool(), files.editTool());
             case LlmSettings.AGENTS ->
                 List.of(tool("ask_agent",
                         "Asks another agent, which does not see your edits, and returns its answer. The agents are: "
@@ -77,7 +62,7 @@ final class BuiltInTools {
         };
     }
 
-    private Tool shell() {
+    private Tool shellTool() {
         var schema = texts("command");
         schema.withObject("/properties/timeout")
                 .put("type", "integer")
@@ -105,7 +90,7 @@ final class BuiltInTools {
                         texts("key"),
                         arguments -> awaitOutput(() -> entries.read(arguments.path("key").asText()))),
                 tool("list_memory", "Lists the entries in a namespace of the shared memory.", true, texts("namespace"),
-                        arguments -> awaitOutput(() -> entries.list(arguments.path("namespace").asText()))),
+                        arguments -> awaitOutput(() -> entries.read(arguments.path("namespace").asText()))),
                 tool("write_memory", "Writes an entry of the shared memory. A key has the form namespace/name.", false,
                         texts("key", "text"),
                         arguments -> awaitOutput(

@@ -97,10 +97,7 @@ final class ConversationFolder implements Closeable {
     }
 
     Tool.Output run(String command, Duration timeout, int maxOutput) {
-        return use(() -> {
-            var result = shell().run(command, timeout, maxOutput - note.length());
-            return new Tool.Output(result.text(), result.failed());
-        });
+        return use(() -> shell().run(command, timeout, maxOutput - note.length()));
     }
 
     /** Any thread. */
@@ -162,7 +159,6 @@ final class ConversationFolder implements Closeable {
             state.ignored().addAll(shell().usedBesideWork());
             state.emptyFolders().stream().skip(MAX_EMPTY_FOLDERS).forEach(state.ignored()::add);
             if (!state.equals(saved)) {
-
                 discardReplaced();
                 var ignored = state.ignored().stream().limit(NAMED_PATHS).collect(Collectors.joining(", "));
                 conversation.folder(files.save(folder.changes(state),

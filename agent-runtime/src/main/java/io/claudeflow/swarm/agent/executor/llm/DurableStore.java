@@ -17,22 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a conversation in the step's checkpoints and, as long results are kept, in the shared memory. It waits while they are away. */
-final class DurableStore implements ConversationStore {
+record DurableStore(Vertx vertx, ContextCalls agent, LlmStep step, @Nullable ResultStore parts,
+        RunOutput output) implements ConversationStore {
     private static final long PAUSE_MILLIS = 1_000;
-
-    private final Vertx vertx;
-    private final ContextCalls agent;
-    private final LlmStep step;
-    private final @Nullable ResultStore parts;
-    private final RunOutput output;
-
-    DurableStore(Vertx vertx, ContextCalls agent, LlmStep step, @Nullable ResultStore parts, RunOutput output) {
-        this.vertx = vertx;
-        this.agent = agent;
-        this.step = step;
-        this.parts = parts;
-        this.output = output;
-    }
 
     @Override
     public void checkpoint(String json) {
@@ -79,18 +66,7 @@ final class DurableStore implements ConversationStore {
     }
 
     private <T> T patiently(Supplier<Future<T>> call) {
-        try (var wait = output.waits().on(ServiceWaits.MEMORY)) {
-            while (true) {
-                try {
-                    return agent.await(call);
-                } catch (SwarmException e) {
-                    if (!e.code().equals(ErrorCode.UNAVAILABLE)) {
-                        throw e;
-                    }
-                    wait.failed(e);
-                    agent.await(() -> vertx.timer(PAUSE_MILLIS));
-                }
-            }
-        }
+        return agent.await(() -> output.waits()
+                .repeat(ServiceWaits.MEMORY, call, () -> vertx.timer(PAUSE_MILLIS), () -> agent.stopped().isEmpty()));
     }
 }

@@ -13,8 +13,9 @@ public interface Gateway {
      *
      * @param body null: it is a GET
      * @param repeatable whether it may be sent again if the gateway ends before it has answered
+     * @param attachmentTokens see {@link GatewayProtocol#ATTACHMENT_TOKENS}
      * @param abandoned completes when nobody waits for the answer any more
      */
     Future<Model.Answer> exchange(GatewayRun run, String path, @Nullable String body, boolean repeatable,
-            Future<Void> abandoned);
+            long attachmentTokens, Future<Void> abandoned);
 }

@@ -25,6 +25,7 @@ import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
+import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.kit.time.AwakeTimer;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
@@ -88,7 +89,7 @@ final class LlmRun implements StepRun {
         files = Objects.requireNonNull(request.inputs().files());
         this.parts = files.items().isItem() ? parts.forItem() : parts;
         agent = new ContextCalls(parts.vertx().getOrCreateContext());
-        model = new StepModel(parts.gateway(), agent, step.calls().gateway(), guard, listener.output());
+        model = new StepModel(parts.gateway(), agent, step.calls().gateway(), guard);
     }
 
     LlmRun start() {
@@ -224,7 +225,7 @@ final class LlmRun implements StepRun {
     }
 
     private void began(Entry.Prompt first) {
-        agent.run(() -> step.calls().gateway().began(first.model(), listener.output()::warn));
+        agent.run(() -> step.calls().gateway().began(first.model()));
     }
 
     private ConversationLoop.End converse(Conversation conversation, LlmWork work, StepPrompt prompt, StepLists lists)
@@ -328,8 +329,7 @@ final class LlmRun implements StepRun {
         advanced = true;
         listener.lines(follow(entry).stream().map(line -> {
             var text = request.mask().on(line.text()).replaceAll("\\s+", " ");
-            return line.speaker() + ": "
-                    + (text.length() <= LOGGED_CHARS ? text : text.substring(0, LOGGED_CHARS) + "…");
+            return line.speaker() + ": " + ShortText.of(text, LOGGED_CHARS);
         }).toList());
         if (entry instanceof Entry.Reply reply) {
             listener.progress(-1, "turn " + turn

@@ -13,27 +13,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what the name of a step's model stands for. It asks the gateway, so that a new model needs no new agent. Used on the agent's context. */
-public final class ModelLookup {
+/**
+ * Finds out what the name of a step's model stands for. It asks the gateway, so that a new model needs no new agent. Used on the agent's context.
+ *
+ * @param gateway null, as is {@code own}, if the agent has no language model
+ * @param pause completes after a second
+ */
+public record ModelLookup(@Nullable Gateway gateway, @Nullable AgentModel own, Supplier<Future<?>> pause) {
     /** The swarm has no model of that name, so another attempt would fail too. */
     public static final ErrorCode UNKNOWN_MODEL = new ErrorCode("UnknownModel", ErrorCode.Blame.USER);
 
     /** A model that has just been added is unknown until the gateway's pods are replaced, which may take a minute. */
     static final int MAX_PAUSES = 60;
-
-    private final @Nullable Gateway gateway;
-    private final @Nullable AgentModel own;
-    private final Supplier<Future<?>> pause;
-
-    /**
-     * @param gateway null, as is {@code own}, if the agent has no language model
-     * @param pause completes after a second
-     */
-    public ModelLookup(@Nullable Gateway gateway, @Nullable AgentModel own, Supplier<Future<?>> pause) {
-        this.gateway = gateway;
-        this.own = own;
-        this.pause = pause;
-    }
 
     /**
      * Sets {@link GatewayRun#model}, if the run has selected one. Fails with {@link #UNKNOWN_MODEL}, or as {@link Gateway#exchange} does.
@@ -52,7 +43,7 @@ public final class ModelLookup {
             return Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE, LlmExecutor.NO_MODEL));
         }
         var path = GatewayProtocol.NAMED_MODEL + "?name=" + URLEncoder.encode(run.modelName(), StandardCharsets.UTF_8);
-        return gateway.exchange(run, path, null, true, abandoned).compose(answer -> {
+        return gateway.exchange(run, path, null, true, 0, abandoned).compose(answer -> {
             if (answer.status() == 200) {
                 run.model(agent.using(Json.read(answer.body(), AgentModel.class)));
                 return Future.succeededFuture();

@@ -4,11 +4,10 @@ import io.claudeflow.swarm.agent.llm.FormatRefusals;
 import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.Replies;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,7 +25,7 @@ final class ProviderGuard {
     private static final int MAX_UNCONFIRMED_CALLS = 16;
     private static final int MAX_REMEMBERED_TASKS = 1_000;
 
-    private final SequencedMap<String, FirstCalls> firstCallsByTask = new LinkedHashMap<>();
+    private final LruCache<String, FirstCalls> firstCallsByTask = new LruCache<>(MAX_REMEMBERED_TASKS);
     private final AtomicBoolean called = new AtomicBoolean();
     private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
     private final FormatRefusals formats = new FormatRefusals();
@@ -77,13 +76,9 @@ final class ProviderGuard {
         }
     }
 
-    private synchronized FirstCalls firstCalls(StepKey step) {
-        var first = firstCallsByTask.computeIfAbsent(step.taskUid() + "/" + step.attempt(),
-                _ -> new FirstCalls(new AtomicLong(), new CompletableFuture<Boolean>().completeOnTimeout(false,
+    private FirstCalls firstCalls(StepKey step) {
+        return firstCallsByTask.get(step.taskUid() + "/" + step.attempt(),
+                () -> new FirstCalls(new AtomicLong(), new CompletableFuture<Boolean>().completeOnTimeout(false,
                         FIRST_ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)));
-        if (firstCallsByTask.size() > MAX_REMEMBERED_TASKS) {
-            firstCallsByTask.pollFirstEntry();
-        }
-        return first;
     }
 }

@@ -4,7 +4,6 @@ import io.claudeflow.swarm.agent.llm.MaskedRequest;
 import io.claudeflow.swarm.agent.llm.Model;
 import io.claudeflow.swarm.agent.llm.Replies;
 import io.claudeflow.swarm.agent.llm.SilentCuts;
-import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.script.GatewayRun;
 import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.documents.DocumentMemory;
@@ -14,20 +13,20 @@ import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests of one attempt to the model gateway. Blocks. */
-record StepModel(Gateway gateway, ContextCalls agent, GatewayRun run, ProviderGuard guard, RunOutput output) {
+record StepModel(Gateway gateway, ContextCalls agent, GatewayRun run, ProviderGuard guard) {
     /** @param item whether the step is one of many, which all stop when the provider refuses the task */
     Model with(Document.@Nullable Attachment attachment, boolean item) {
         Model direct = new SilentCuts(
-                (api, body) -> ask(api, MaskedRequest.of(body.toString(), output.fileSecrets()), attachment),
-                output::warn);
+                (api, body) -> ask(api, MaskedRequest.of(body.toString(), run.output().fileSecrets()), attachment),
+                run.output()::warn);
         Model model = (api, body) -> guard.formats().call(String.valueOf(run.model()), direct, api, body);
         return item ? (api, body) -> guard.call(run.step(), () -> model.call(api, body)) : model;
     }
 
     private Model.Answer ask(ModelApi api, String body, Document.@Nullable Attachment attachment) {
         var answer = call(GatewayProtocol.MODELS + api.path(), body, attachment);
-        output.keyRefused(Replies.refusesKey(answer));
-        output.providerDown(Replies.refusal(answer).filter(ProviderQuirks.Refusal.DOWN::equals).isPresent());
+        run.output().keyRefused(Replies.refusesKey(answer));
+        run.output().providerDown(Replies.refusal(answer).filter(ProviderQuirks.Refusal.DOWN::equals).isPresent());
         return answer;
     }
 
@@ -47,9 +46,7 @@ record StepModel(Gateway gateway, ContextCalls agent, GatewayRun run, ProviderGu
     }
 
     private Model.Answer exchange(String path, @Nullable String body, boolean repeatable, long attachmentTokens) {
-        return agent.awaitOrAbandon(abandoned -> {
-            run.attachmentTokens(attachmentTokens);
-            return gateway.exchange(run, path, body, repeatable, abandoned);
-        });
+        return agent.awaitOrAbandon(
+                abandoned -> gateway.exchange(run, path, body, repeatable, attachmentTokens, abandoned));
     }
 }

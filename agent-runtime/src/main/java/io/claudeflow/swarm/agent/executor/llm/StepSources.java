@@ -31,10 +31,6 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, RunO
         return files.items().isItem() && Boolean.TRUE.equals(files.items().settings().sources());
     }
 
-    void lookUp(String answer, String schema) throws IOException {
-        lookUp(answer, schema, Doubts.NONE);
-    }
-
     /**
      * Unless sources are {@link #wanted}, it only warns of the doubts.
      *

@@ -19,7 +19,7 @@ record StepTools(LlmExecutor.Parts parts, StepRequest request, LlmStep step, Con
         var builtIn = new BuiltInTools(agent, step, parts.entries(),
                 (command, timeout) -> folder.run(command, timeout, maxOutput),
                 new FileTools(folder, request.mask(), maxOutput));
-        var tools = new Toolbox(work, builtIn, model::exchange).tools(files.workspace().hasFiles(),
+        var tools = new Toolbox(work, builtIn, model).tools(files.workspace().hasFiles(),
                 listener.output()::warn);
         for (var tool : tools) {
             if (tool.name().equals(BuiltInTools.SHELL)) {

@@ -13,25 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Collects the tools of a step, and marks those that need approval. */
-final class Toolbox {
-    private final LlmWork work;
-    private final BuiltInTools builtIn;
-    private final Exchange gateway;
-
-    /** A blocking request to the gateway. See {@link Gateway#exchange}. */
-    interface Exchange {
-        Model.Answer send(String path, @Nullable String body, boolean repeatable);
-    }
-
-    Toolbox(LlmWork work, BuiltInTools builtIn, Exchange gateway) {
-        this.work = work;
-        this.builtIn = builtIn;
-        this.gateway = gateway;
-    }
-
+record Toolbox(LlmWork work, BuiltInTools builtIn, StepModel gateway) {
     /** Throws NoAnswerException for a name that is wrong, and a SwarmException for a server that does not answer. */
     List<Tool> tools(boolean ownCopy, Consumer<String> warn) {
         var tools = new LinkedHashMap<String, Tool>();
@@ -73,7 +57,7 @@ final class Toolbox {
     /** An MCP server may have the name files, which was free in release 0.1.0. */
     private boolean isBuiltIn(String group) {
         return group.equals(BuiltInTools.FILES)
-                ? gateway.send(GatewayProtocol.TOOLS + group, null, true).status() == 404
+                ? gateway.exchange(GatewayProtocol.TOOLS + group, null, true).status() == 404
                 : BuiltInTools.GROUPS.contains(group);
     }
 
@@ -86,7 +70,7 @@ final class Toolbox {
 
     private List<Tool> ofServer(String server) {
         var path = GatewayProtocol.TOOLS + encoded(server);
-        var answer = gateway.send(path, null, true);
+        var answer = gateway.exchange(path, null, true);
         if (answer.status() / 100 == 4) {
             throw new NoAnswerException(JsonValues.errorMessage(answer.body()));
         }
@@ -97,7 +81,7 @@ final class Toolbox {
                         Json.MAPPER.valueToTree(tool.schema()), tool.repeatable(),
                         tool.approve(), arguments -> {
                             var result = Json.read(
-                                    accepted(gateway.send(path + "/" + encoded(tool.name()), arguments.toString(),
+                                    accepted(gateway.exchange(path + "/" + encoded(tool.name()), arguments.toString(),
                                             tool.repeatable())),
                                     GatewayProtocol.ToolResult.class);
                             return new Tool.Output(result.text(), result.error(), result.lacksMedia());

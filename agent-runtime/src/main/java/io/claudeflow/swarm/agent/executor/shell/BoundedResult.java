@@ -7,8 +7,6 @@ import io.claudeflow.swarm.mesh.agent.ResultFlaws;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +32,13 @@ final class BoundedResult {
         digest.update(bytes);
         int fits = Math.min(bytes.length, MAX_BYTES - head.size());
         head.write(bytes, 0, fits);
-        for (int i = fits; i < bytes.length; i++) {
+        beyond += bytes.length - fits;
+        for (int i = Math.max(fits, bytes.length - END); i < bytes.length; i++) {
             if (tail.length == 0) {
                 tail = new byte[END];
             }
             tail[tailEnd] = bytes[i];
             tailEnd = (tailEnd + 1) % END;
-            beyond++;
         }
     }
 
@@ -57,25 +55,13 @@ final class BoundedResult {
 
     /** Reads a result file that a script wrote. Blocking. */
     static InlineResult read(Path file) throws IOException {
-        try (var channel = FileChannel.open(file)) {
-            long size = channel.size();
-            var digest = Sha256.hex(Files.newInputStream(file));
-            if (size <= MAX_BYTES) {
-                return bound(read(channel, 0, (int) size), size, digest);
+        var result = new BoundedResult();
+        try (var in = Files.newInputStream(file)) {
+            for (var piece = in.readNBytes(MAX_BYTES); piece.length > 0; piece = in.readNBytes(MAX_BYTES)) {
+                result.append(piece);
             }
-            var kept = new ByteArrayOutputStream();
-            kept.writeBytes(read(channel, 0, END));
-            kept.writeBytes(read(channel, size - END, END));
-            return bound(kept.toByteArray(), size, digest);
         }
-    }
-
-    private static byte[] read(FileChannel channel, long from, int count) throws IOException {
-        var buffer = ByteBuffer.allocate(count);
-        while (buffer.hasRemaining() && channel.read(buffer, from + buffer.position()) > 0) {
-            // Ends when the buffer is full, or when the file has been truncated meanwhile.
-        }
-        return Arrays.copyOf(buffer.array(), buffer.position());
+        return result.text();
     }
 
     private static InlineResult bound(byte[] kept, long total, String digest) {

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
+import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.check.Suspects;
@@ -116,9 +117,8 @@ final class CheckRun {
         }
         if (outcome.end() == StepOutcome.End.SUCCEEDED) {
             var weakening = probe.weakening(limit -> turns.run(program, limit), duration);
-            var stop = commands.stopped();
-            if (weakening.isPresent() && stop != null) {
-                return outcome.as(stop.end(), stop.reason());
+            if (weakening.isPresent() && commands.stopped() != null) {
+                return commands.unlessStopped(outcome);
             }
             weakening.ifPresent(output::weakening);
         }
@@ -230,8 +230,7 @@ final class CheckRun {
 
     /** The check's command and its output. */
     private String transcript(StepCommands.Exit exit) {
-        var script = request.script().strip();
-        return "$ " + (script.length() > MAX_SHOWN_SCRIPT ? script.substring(0, MAX_SHOWN_SCRIPT) + "…" : script) + "\n"
+        return "$ " + ShortText.of(request.script().strip(), MAX_SHOWN_SCRIPT) + "\n"
                 + new ShownOutput(launch.folder(), environment.work(), request.mask()).ofCheck(exit.output());
     }
 }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.executor.shell;
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.agent.llm.Tool;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.sandbox.StepFolder;
@@ -55,8 +56,6 @@ public final class ModelShell implements Closeable {
     private volatile CompletableFuture<Ended> current = new CompletableFuture<>();
     private int commandCount;
 
-    public record Result(String text, boolean failed) {}
-
     /** @param failure empty: the command has succeeded */
     private record Ended(InlineResult output, String failure) {}
 
@@ -96,9 +95,9 @@ public final class ModelShell implements Closeable {
      *
      * @param maxChars a longer output loses its middle
      */
-    public Result run(String command, Duration timeout, int maxChars) throws IOException {
+    public Tool.Output run(String command, Duration timeout, int maxChars) throws IOException {
         if (command.contains("\0")) {
-            return new Result("A command cannot contain a NUL character.", true);
+            return new Tool.Output("A command cannot contain a NUL character.", true);
         }
         try {
             var running = session();
@@ -128,11 +127,11 @@ public final class ModelShell implements Closeable {
         }
     }
 
-    private Result shown(InlineResult whole, String failure, int maxChars) {
+    private Tool.Output shown(InlineResult whole, String failure, int maxChars) {
         var text = new ShownOutput(folder, environment.work(), request.mask()).ofCommand(whole, ++commandCount,
                 maxChars);
         if (failure.isEmpty()) {
-            return new Result(text, false);
+            return new Tool.Output(text, false);
         }
         boolean lacksNetwork = Objects.requireNonNull(launch).offline() && NetworkNeed.shownBy(text).isPresent();
         if (lacksNetwork) {
@@ -141,7 +140,7 @@ public final class ModelShell implements Closeable {
                     .warn("a command of the model has tried to use the network, which is closed; if the task needs it, use "
                             + NetworkNeed.OPTION);
         }
-        return new Result((text + "\n" + failure).strip() + (lacksNetwork ? NO_NETWORK : ""), true);
+        return new Tool.Output((text + "\n" + failure).strip() + (lacksNetwork ? NO_NETWORK : ""), true);
     }
 
     private Session session() throws IOException {

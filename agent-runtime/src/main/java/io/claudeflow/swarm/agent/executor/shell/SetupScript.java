@@ -1,15 +1,12 @@
 package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.kit.text.TextDecoder;
-import io.claudeflow.swarm.sandbox.Isolation;
 import io.claudeflow.swarm.workspace.environment.OfflineSettings;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Runs a task's set-up, and passes the variables that it exports on to the later commands. Blocks. */
 record SetupScript(String script, StepCommands commands) {
@@ -34,8 +31,8 @@ record SetupScript(String script, StepCommands commands) {
         if (!exit.succeeded()) {
             throw failure(exit, own, file);
         }
-        return new StepCommands.Launch(later.folder(), later.variables(), new WithExports(later, file),
-                later.sandboxed(), later.offline(), later.landlock(), later.bash(), later.path());
+        return new StepCommands.Launch(later.folder(), later.variables(), later.isolation(), later.sandboxed(),
+                later.offline(), later.bash(), later.path(), List.of(later.bash(), "-p", "-c", LOAD_EXPORTS, file));
     }
 
     private SetupFailedException failure(StepCommands.Exit exit, StepCommands.Launch launch, String file) {
@@ -49,24 +46,5 @@ record SetupScript(String script, StepCommands commands) {
                         .map(line -> "\n" + line)
                         .collect(Collectors.joining()),
                 exit.code(), exit.stop() == null && (failedDownload || launch.networkNeed(exit).isPresent()));
-    }
-
-    private record WithExports(StepCommands.Launch launch, String file) implements Isolation {
-        @Override
-        public List<String> wrap(List<String> command, Path work, Path root) throws IOException {
-            return launch.isolation()
-                    .wrap(Stream.concat(Stream.of(launch.bash(), "-p", "-c", LOAD_EXPORTS, file), command.stream())
-                            .toList(), work, root);
-        }
-
-        @Override
-        public int ownProcesses() {
-            return launch.isolation().ownProcesses();
-        }
-
-        @Override
-        public boolean hasOwnLoopback() {
-            return launch.isolation().hasOwnLoopback();
-        }
     }
 }

@@ -196,22 +196,17 @@ final class ShellRun {
 
     /** A check that has failed is a verdict on its patch. One that has not started is retried, or as the baseline ends its task. */
     private StepOutcome setupFailed(SetupFailedException failure) {
-        var why = commands.stopped();
         var end = files != null && files.isCheck() && !files.step().startsWith(StepKey.INVALID)
                 && !files.step().startsWith(StepKey.PROOF) && !files.step().equals(StepKey.BASELINE_AGAIN)
                         ? StepOutcome.End.NOT_STARTED
                         : StepOutcome.End.FAILED;
-        var outcome = new StepOutcome(end, failure.exitCode(), "", false,
-                Duration.ofNanos(AwakeClock.SYSTEM.nanos() - begin),
-                String.valueOf(failure.getMessage()));
-        return why == null ? outcome : outcome.as(why.end(), why.reason());
+        return commands.unlessStopped(new StepOutcome(end, failure.exitCode(), "", false,
+                Duration.ofNanos(AwakeClock.SYSTEM.nanos() - begin), String.valueOf(failure.getMessage())));
     }
 
     /** Its inputs are missing, perhaps because the step was stopped while it waited for them. */
     private StepOutcome notStarted(String reason) {
-        var why = commands.stopped();
-        var outcome = StepOutcome.notStarted(reason);
-        return why == null ? outcome : outcome.as(why.end(), why.reason());
+        return commands.unlessStopped(StepOutcome.notStarted(reason));
     }
 
     /** A step succeeds only when its artifacts are stored. */
@@ -223,12 +218,9 @@ final class ShellRun {
         } catch (ProtectedFileException e) {
             return succeeded.as(StepOutcome.End.NO_ANSWER, request.mask().on(String.valueOf(e.getMessage())));
         } catch (IOException e) {
-            var why = commands.stopped();
-            return why == null
-                    ? succeeded.as(StepOutcome.End.FAILED,
-                            "its " + (store.workspace().hasFiles() ? "files" : "artifacts") + " could not be stored: "
-                                    + request.mask().on(String.valueOf(e.getMessage())))
-                    : succeeded.as(why.end(), why.reason());
+            return commands.unlessStopped(succeeded.as(StepOutcome.End.FAILED,
+                    "its " + (store.workspace().hasFiles() ? "files" : "artifacts") + " could not be stored: "
+                            + request.mask().on(String.valueOf(e.getMessage()))));
         }
     }
 

@@ -44,13 +44,12 @@ record ShownOutput(StepFolder folder, Path work, SecretMask mask) {
      */
     String ofCommand(InlineResult output, int number, int maxChars) {
         var text = plain(output.value()).stripTrailing();
+        var shortened = TerminalText.cut(text, Math.max(MIN_CHARS, maxChars - NOTE_CHARS));
         if (output.truncated()) {
-            var note = "\n[The output has more than 1 MiB, so only its beginning and its end were kept. Write it to a file in $TMPDIR, and search that.]";
-            return TerminalText.cut(text, Math.max(MIN_CHARS, maxChars - NOTE_CHARS))
-                    .map(cut -> cut.with("the middle is left out"))
-                    .orElse(text) + note;
+            return shortened.map(cut -> cut.with("the middle is left out")).orElse(text)
+                    + "\n[The output has more than 1 MiB, so only its beginning and its end were kept. Write it to a file in $TMPDIR, and search that.]";
         }
-        return TerminalText.cut(text, Math.max(MIN_CHARS, maxChars - NOTE_CHARS))
+        return shortened
                 .map(cut -> cut.with((cut.firstLine() == cut.lastLine()
                         ? "a part of line " + cut.firstLine() + " is"
                         : "lines " + cut.firstLine() + " to " + cut.lastLine() + " of " + cut.lines() + " are")

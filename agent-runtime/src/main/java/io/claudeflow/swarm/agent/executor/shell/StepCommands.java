@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +56,10 @@ final class StepCommands {
     /**
      * @param offline whether the sandbox closes the network
      * @param path the agent's own PATH
+     * @param prefix the words before each program, which run inside the sandbox
      */
     record Launch(StepFolder folder, Map<String, String> variables, Isolation isolation, boolean sandboxed,
-            boolean offline, boolean landlock, String bash, String path) {
+            boolean offline, String bash, String path, List<String> prefix) {
         /** The line of a failed command's output which shows that it needs the network. Empty if it has the network. */
         Optional<String> networkNeed(Exit exit) {
             return offline && !exit.succeeded() ? NetworkNeed.shownBy(exit.output().excerpt()) : Optional.empty();
@@ -87,6 +89,12 @@ final class StepCommands {
         return stop.getNow(null);
     }
 
+    /** Returns that outcome of a failure, unless the step was stopped, which may have caused the failure. */
+    StepOutcome unlessStopped(StepOutcome outcome) {
+        var why = stopped();
+        return why == null ? outcome : outcome.as(why.end(), why.reason());
+    }
+
     /** Kills the process group at once; the thread that waits for it cleans up the rest. */
     void kill(String reason) {
         killed = true;
@@ -99,8 +107,8 @@ final class StepCommands {
 
     StepProcesses start(Launch launch, List<String> program, boolean input) throws IOException {
         var folder = launch.folder();
-        var started = StepProcesses.start(launch.isolation().wrap(program, folder.work(), folder.root()),
-                launch, input);
+        var command = Stream.concat(launch.prefix().stream(), program.stream()).toList();
+        var started = StepProcesses.start(launch.isolation().wrap(command, folder.work(), folder.root()), launch, input);
         processes = started;
         if (killed) {
             started.kill();

@@ -8,7 +8,6 @@ import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.sandbox.Executables;
 import io.claudeflow.swarm.sandbox.Network;
-import io.claudeflow.swarm.sandbox.PodSandbox;
 import io.claudeflow.swarm.sandbox.Sandbox;
 import io.claudeflow.swarm.sandbox.StepFolder;
 import io.claudeflow.swarm.sandbox.StepSandbox;
@@ -111,8 +110,6 @@ final class StepEnvironment implements Closeable {
         if (sandboxed) {
             // Without the agent's token, a step submits tasks only through its agent, and these get a sandbox too.
             variables.keySet().removeAll(Set.of(AgentVariables.SHARED_WORKSPACE, AgentVariables.SCRIPT_TOKEN_FILE));
-        }
-        if (sandboxed) {
             sandbox = shared.sandbox().of(folder, variables, view, URI.create(request.scriptApi().url()).getPort());
         }
         notes(LongVariables.move(variables, folder.variables()));
@@ -155,7 +152,7 @@ final class StepEnvironment implements Closeable {
         boolean offline = sandboxed && network == Network.CLOSED;
         return new StepCommands.Launch(folder,
                 isolation.variables(offline ? OfflineSettings.addedTo(variables) : variables), isolation, sandboxed,
-                offline, isolation instanceof PodSandbox, shared.bash(), shared.config().path());
+                offline, shared.bash(), shared.config().path(), List.of());
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.process.NewSession;
 import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.sandbox.Executables;
 import io.claudeflow.swarm.sandbox.Landlock;
+import io.claudeflow.swarm.sandbox.PodSandbox;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,17 +46,17 @@ final class StepProcesses {
     private final Process main;
     private final boolean ownGroup;
     private final boolean landlock;
-    private final byte[] marker;
+    private final String marker;
     private final long begin = System.nanoTime();
 
     private volatile boolean killed;
 
     /** @param ownGroup whether the main process leads its own process group */
     StepProcesses(Process main, boolean ownGroup, StepCommands.Launch launch) {
-        landlock = launch.landlock();
+        landlock = launch.isolation() instanceof PodSandbox;
         this.main = main;
         this.ownGroup = ownGroup;
-        this.marker = (ScriptEnvironment.MARKER + "=" + launch.folder().marker()).getBytes(StandardCharsets.UTF_8);
+        this.marker = ScriptEnvironment.MARKER + "=" + launch.folder().marker();
         MAINS.add(main.pid());
         var _ = main.onExit().thenRun(() -> MAINS.remove(main.pid()));
     }
@@ -218,7 +219,7 @@ final class StepProcesses {
                 return false;
             }
             return ownGroup && Long.parseLong(fields[2]) == main.pid()
-                    || landlock && isSandboxOrphan(process) || contains(environment(process));
+                    || landlock && isSandboxOrphan(process) || new String(environment(process), StandardCharsets.ISO_8859_1).contains(marker);
         } catch (IOException | RuntimeException gone) {
             // The process has ended, or belongs to another user.
             return false;
@@ -262,18 +263,5 @@ final class StepProcesses {
             environment = Files.readAllBytes(process.resolve("environ"));
         }
         return environment;
-    }
-
-    private boolean contains(byte[] environment) {
-        for (int from = 0; from + marker.length <= environment.length; from++) {
-            int matched = 0;
-            while (matched < marker.length && environment[from + matched] == marker[matched]) {
-                matched++;
-            }
-            if (matched == marker.length) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -6,17 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.adapter.llm.GatewayProxy;
+import io.claudeflow.swarm.agent.adapter.memory.MemoryFindings;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.executor.llm.ModelLookup;
-import io.claudeflow.swarm.agent.knowledge.FindingStore;
 import io.claudeflow.swarm.agent.knowledge.RunKnowledge;
 import io.claudeflow.swarm.agent.message.IncomingMessage;
-import io.claudeflow.swarm.agent.output.ServiceWaits;
+import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.script.GatewayRun;
+import io.claudeflow.swarm.agent.script.LastActivity;
 import io.claudeflow.swarm.agent.script.OutgoingMessage;
-import io.claudeflow.swarm.agent.script.Percent;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
-import io.claudeflow.swarm.agent.script.ScriptApiCodes;
 import io.claudeflow.swarm.agent.script.ScriptCalls;
 import io.claudeflow.swarm.agent.script.StepInfo;
 import io.claudeflow.swarm.agent.script.Submission;
@@ -120,7 +119,7 @@ class ScriptApiServerIT {
 
     @Test
     void aFencedCheckpointIsAConflict() throws Exception {
-        run.durable.fail(new SwarmException(ScriptApiCodes.FENCED, "another attempt took its place"));
+        run.durable.fail(new SwarmException(ScriptCalls.FENCED, "another attempt took its place"));
 
         problem(409, "Fenced", "another attempt took its place", post("/v1/checkpoint", "x"));
     }
@@ -223,12 +222,12 @@ class ScriptApiServerIT {
     private static final class Run implements ScriptCalls {
         @Override
         public GatewayRun gateway() {
-            return new GatewayRun(new StepKey("u", "", 1), "", () -> {}, () -> {}, new ServiceWaits(_ -> {}, _ -> {}));
+            return new GatewayRun(new StepKey("u", "", 1), "", "", LastActivity.of(null), new RunOutput(_ -> {}));
         }
 
         @Override
         public <T> Future<T> knowing(Function<RunKnowledge, Future<T>> question) {
-            return question.apply(new RunKnowledge(FindingStore.NONE, "task", 1, "true", null));
+            return question.apply(new RunKnowledge(new MemoryFindings(null), "task", 1, "true", null));
         }
 
         final List<String> heard = new ArrayList<>();
@@ -239,8 +238,8 @@ class ScriptApiServerIT {
         private Optional<CheckpointData> last = Optional.empty();
 
         @Override
-        public void progress(Percent percent, String message) {
-            heard.add(percent.value() + " " + message);
+        public void progress(int percent, String message) {
+            heard.add(percent + " " + message);
         }
 
         @Override

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.claudeflow.swarm.agent.Fixtures;
-import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepListener;
@@ -17,6 +16,7 @@ import io.claudeflow.swarm.agent.executor.StepOutcome.End;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.executor.StepRun;
 import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.agent.script.LastActivity;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.sandbox.Isolation;
 import io.claudeflow.swarm.sandbox.IsolationProbe;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.Fixtures;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
-import io.claudeflow.swarm.agent.executor.LastActivity;
 import io.claudeflow.swarm.agent.executor.Limits;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.agent.script.LastActivity;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.sandbox.Landlock;

@@ -1,12 +1,11 @@
 package io.claudeflow.swarm.workspace.check;
 
+import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.workspace.files.ChangedTests;
 import io.claudeflow.swarm.workspace.files.Changes;
-import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.LineDiff;
 import io.claudeflow.swarm.workspace.files.Renames;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds code that a patch loses without a reason. A model that rewrites a file may leave out the parts that it does not change, with or without a
@@ -61,9 +59,9 @@ public final class DroppedCode {
         var paths = patch.paths();
         renames.values().forEach(source -> paths.remove(source.path()));
         for (var path : paths) {
-            var old = text(patch.before().get(renames.containsKey(path) ? renames.get(path).path() : path));
+            var old = ChangedTests.unicodeText(patch.before().get(renames.containsKey(path) ? renames.get(path).path() : path));
             var version = patch.after().get(path);
-            var now = text(version);
+            var now = ChangedTests.unicodeText(version);
             boolean tooLarge = version != null && version.size() > 0 && now.isEmpty();
             if (!tooLarge && old.indexOf(0) < 0 && now.indexOf(0) < 0) {
                 var diff = LineDiff.of(old, now);
@@ -176,7 +174,7 @@ public final class DroppedCode {
         }
         var amount = lines + (lines == 1 ? " line" : " lines");
         return hasEllipsis || lines >= MIN_LINES_BEHIND_COMMENT
-                ? quoted.map(note -> "replaces " + amount + " of " + file.path() + " with `" + shortened(note) + "`")
+                ? quoted.map(note -> "replaces " + amount + " of " + file.path() + " with `" + ShortText.of(note, MAX_QUOTED_CHARS) + "`")
                 : Optional.empty();
     }
 
@@ -238,17 +236,7 @@ public final class DroppedCode {
                 + (names.size() > NAMED_DEFINITIONS ? " and " + (names.size() - NAMED_DEFINITIONS) + " more" : "");
     }
 
-    private static String shortened(String line) {
-        return line.codePointCount(0, line.length()) <= MAX_QUOTED_CHARS
-                ? line
-                : line.substring(0, line.offsetByCodePoints(0, MAX_QUOTED_CHARS)) + "…";
-    }
-
     private static List<String> stripped(List<String> lines) {
         return lines.stream().map(String::strip).toList();
-    }
-
-    private static String text(@Nullable FileVersion file) throws IOException {
-        return new String(ChangedTests.text(file).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.workspace.check;
 
+import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.workspace.files.ChangedTests;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
@@ -100,9 +101,8 @@ public record Suspects(Changes removal, Map<String, String> descriptions) {
     }
 
     private static String quoted(String silencer) {
-        return new String(silencer.substring(0, Math.min(silencer.length(), MAX_QUOTED_CHARS))
-                .getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
-                + (silencer.length() > MAX_QUOTED_CHARS ? "…" : "");
+        var bytes = silencer.getBytes(StandardCharsets.ISO_8859_1);
+        return ShortText.of(new String(bytes, StandardCharsets.UTF_8), MAX_QUOTED_CHARS);
     }
 
     public boolean isEmpty() {

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.workspace.check;
 
+import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.workspace.check.DeclaredTest.Kind;
 import io.claudeflow.swarm.workspace.files.ChangedTests;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.LineDiff;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +84,7 @@ public final class TestChanges {
     }
 
     private static String tests(String path, @Nullable FileVersion file) throws IOException {
-        var text = new String(ChangedTests.text(file).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        var text = ChangedTests.unicodeText(file);
         return path.endsWith(".rs") && !ChangedTests.isTest(path) ? ChangedTests.inlineTests(text) : text;
     }
 
@@ -238,10 +238,7 @@ public final class TestChanges {
         }
         var text = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
-            var line = mask.apply(lines.get(i));
-            if (line.codePointCount(0, line.length()) > MAX_SHOWN_LINE_CHARS) {
-                line = line.substring(0, line.offsetByCodePoints(0, MAX_SHOWN_LINE_CHARS)) + "…";
-            }
+            var line = ShortText.of(mask.apply(lines.get(i)), MAX_SHOWN_LINE_CHARS);
             if (text.length() + line.length() > maxChars - NOTE_CHARS) {
                 return text + "… " + (lines.size() - i) + " more lines are left out";
             }

@@ -11,10 +11,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The sources of a repository that are outside a task's inputs. A step gets copies, and its changes to them are no part of its patch. */
 public final class Neighbours {
@@ -53,11 +51,8 @@ public final class Neighbours {
 
     /** The files that have been added, changed or deleted since then, relative to the working directory. */
     public List<String> changed() throws IOException {
-        var now = scan();
-        var paths = new TreeSet<>(initial.keySet());
-        paths.addAll(now.keySet());
-        return paths.stream()
-                .filter(path -> !Objects.equals(initial.get(path), now.get(path)))
+        return FolderScan.differences(initial, scan())
+                .stream()
                 .map(path -> work.relativize(top.root().resolve(path)).toString())
                 .toList();
     }

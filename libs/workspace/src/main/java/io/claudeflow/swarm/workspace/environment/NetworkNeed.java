@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.workspace.environment;
 
+import io.claudeflow.swarm.kit.text.ShortText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,9 +64,7 @@ public final class NetworkNeed {
                         .anyMatch(port -> machineListensOn.test(Integer.parseInt(port.group(1)))))
                 .findFirst()
                 .map(String::strip)
-                .map(line -> line.codePointCount(0, line.length()) <= MAX_QUOTED_CHARS
-                        ? line
-                        : line.substring(0, line.offsetByCodePoints(0, MAX_QUOTED_CHARS)) + "…");
+                .map(line -> ShortText.of(line, MAX_QUOTED_CHARS));
     }
 
     /** Whether a connection was refused. Many programs do not name the port, so the server may be one of the machine or one of the command. */

@@ -5,9 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
-import org.eclipse.jgit.diff.HistogramDiff;
-import org.eclipse.jgit.diff.RawText;
-import org.eclipse.jgit.diff.RawTextComparator;
 import org.jspecify.annotations.Nullable;
 
 /** Finds changes that may make a check pass by weakening its tests, from the conventions of common test runners. Adding a test is no such change. */
@@ -138,12 +135,10 @@ public final class ChangedTests {
     }
 
     private static boolean anyEdit(String before, String after, BiPredicate<String, String> removedAndAdded) {
-        var old = new RawText(before.getBytes(StandardCharsets.UTF_8));
-        var now = new RawText(after.getBytes(StandardCharsets.UTF_8));
-        return new HistogramDiff().diff(RawTextComparator.WS_IGNORE_TRAILING, old, now)
+        return LineDiff.of(before, after)
+                .edits()
                 .stream()
-                .anyMatch(edit -> removedAndAdded.test(old.getString(edit.getBeginA(), edit.getEndA(), false),
-                        now.getString(edit.getBeginB(), edit.getEndB(), false)));
+                .anyMatch(edit -> removedAndAdded.test(String.join("", edit.removed()), String.join("", edit.added())));
     }
 
     /** A character for each byte. It is empty for no file, and for one that is too large to compare. */
@@ -151,5 +146,10 @@ public final class ChangedTests {
         return file == null || file.size() > MAX_TEXT_BYTES
                 ? ""
                 : new String(file.bytes(), StandardCharsets.ISO_8859_1);
+    }
+
+    /** The same, read as UTF-8. */
+    public static String unicodeText(@Nullable FileVersion file) throws IOException {
+        return new String(text(file).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 }

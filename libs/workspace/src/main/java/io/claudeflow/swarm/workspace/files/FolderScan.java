@@ -141,6 +141,14 @@ public final class FolderScan {
         return next != null && (path.endsWith("/") ? next.startsWith(path) : next.equals(path));
     }
 
+    /** The paths of the files that were added, written or deleted between two scans. */
+    public static NavigableSet<String> differences(Map<String, Stamp> before, Map<String, Stamp> after) {
+        var paths = new TreeSet<>(before.keySet());
+        paths.addAll(after.keySet());
+        paths.removeIf(path -> Objects.equals(before.get(path), after.get(path)));
+        return paths;
+    }
+
     public NavigableSet<String> files() {
         return new TreeSet<>(stamps.keySet());
     }

@@ -124,15 +124,7 @@ public final class WorkingCopy {
         if (listingFailure != null) {
             throw listingFailure;
         }
-        var before = addedByInstaller;
-        var edited = new TreeSet<String>();
-        if (before != null) {
-            var after = scanInstalled();
-            edited.addAll(before.keySet());
-            edited.addAll(after.keySet());
-            edited.removeIf(path -> Objects.equals(before.get(path), after.get(path)));
-        }
-        return edited;
+        return addedByInstaller == null ? new TreeSet<>() : FolderScan.differences(addedByInstaller, scanInstalled());
     }
 
     private Map<String, FolderScan.Stamp> scanInstalled() throws IOException {
@@ -203,7 +195,6 @@ public final class WorkingCopy {
                 return initial.containsKey(file) || base.containsKey(file);
             }
         });
-
     }
 
     /** Their new versions are read from the folder. The old version of a deleted artifact is empty. */

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(VertxExtension.class)
-class PendingSubmissionsTest {
+class StepRequestsTest {
     private Context context;
     private final List<AgentFrame> said = new CopyOnWriteArrayList<>();
     private final SessionCounts counts = new SessionCounts();
-    private PendingSubmissions submissions;
+    private StepRequests submissions;
 
     @BeforeEach
     void start(Vertx vertx) {
@@ -47,7 +47,7 @@ class PendingSubmissionsTest {
         assertEquals("Indeterminate: no answer within 50ms: the task may or may not have been taken",
                 uid.cause().toString());
         assertEquals("a-task-with-a-name-that-is-longer-than-forty-eig-2-1", said.getFirst().getSubmitTask().getName());
-        assertEquals(0, counts.submissions());
+        assertEquals(0, counts.submissions().sum());
     }
 
     @Test
@@ -62,7 +62,7 @@ class PendingSubmissionsTest {
         }
 
         assertEquals("new", uid.result());
-        assertEquals(1, counts.submissions());
+        assertEquals(1, counts.submissions().sum());
     }
 
     @Test
@@ -73,21 +73,21 @@ class PendingSubmissionsTest {
 
     @Test
     void tooManyAtATimeAreRefused() throws Exception {
-        for (int i = 0; i < PendingRequests.MAX_OPEN_REQUESTS; i++) {
+        for (int i = 0; i < StepRequests.MAX_OPEN_REQUESTS; i++) {
             assertFalse(submit().isComplete());
         }
 
         assertTrue(submit().cause().toString().startsWith("Exhausted: 64 submitted tasks"));
-        assertEquals(PendingRequests.MAX_OPEN_REQUESTS, said.size());
+        assertEquals(StepRequests.MAX_OPEN_REQUESTS, said.size());
     }
 
-    private PendingSubmissions submissions(Duration deadline) {
-        return new PendingSubmissions(context, TestGateway.step("uid", 2),
-                "a-task-with-a-name-that-is-longer-than-forty-eight-letters", said::add, counts, deadline);
+    private StepRequests submissions(Duration deadline) {
+        return new StepRequests(context, TestGateway.step("uid", 2), said::add, counts, deadline);
     }
 
     private Future<String> submit() throws Exception {
-        return on(() -> submissions.submit(new Submission("", "true", Map.of(), OptionalInt.empty(), "", List.of())));
+        return on(() -> submissions.submit("a-task-with-a-name-that-is-longer-than-forty-eight-letters",
+                new Submission("", "true", Map.of(), OptionalInt.empty(), "", List.of())));
     }
 
     private Future<String> on(Supplier<Future<String>> action) throws Exception {

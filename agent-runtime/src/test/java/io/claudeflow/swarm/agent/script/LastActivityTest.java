@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.agent.executor;
+package io.claudeflow.swarm.agent.script;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

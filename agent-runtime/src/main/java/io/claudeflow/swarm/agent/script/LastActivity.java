@@ -1,10 +1,12 @@
-package io.claudeflow.swarm.agent.executor;
+package io.claudeflow.swarm.agent.script;
 
 import io.claudeflow.swarm.kit.time.AwakeClock;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Heartbeat timeout of a script: when it last wrote a line, reported progress, took a checkpoint or submitted a task. Any thread. */
@@ -34,13 +36,19 @@ public final class LastActivity {
     }
 
     /** The script waits for an answer from the agent; until {@link #answered} the timeout does not run. */
-    public void asked() {
+    void asked() {
         waiting.incrementAndGet();
     }
 
-    public void answered() {
+    void answered() {
         beat();
         waiting.decrementAndGet();
+    }
+
+    /** The timeout does not run until the call has ended. */
+    public <T> Future<T> suspendedFor(Supplier<Future<T>> call) {
+        asked();
+        return Future.succeededFuture().compose(_ -> call.get()).andThen(_ -> answered());
     }
 
     public @Nullable Duration limit() {
