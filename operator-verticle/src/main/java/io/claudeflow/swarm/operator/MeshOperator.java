@@ -64,6 +64,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
@@ -113,6 +114,7 @@ final class MeshOperator {
     private final Deliveries deliveries;
     private final IssueRuns issues;
     private final SwarmTaskReconciler taskReconciler;
+    private List<Bus.Registration> registrations = List.of();
 
     MeshOperator(OperatorSettings settings, SwarmId swarm, ApiServer api, Vertx vertx, ThreadFactory threads,
             Consumer<Throwable> lost) {
@@ -136,7 +138,7 @@ final class MeshOperator {
                 new ScaleWriter(api.client(), swarm, eventRecorder));
         this.backups = new BackupSync(bus, swarm, settings.restores(),
                 () -> clusters.get(swarm.namespace(), swarm.cluster()).filter(swarm::is), drain,
-                () -> clusterSignals.one(swarm.namespace(), swarm.cluster()), clock);
+                this::clusterChanged, clock);
         this.taskBackups = new TaskBackupServer(bus, api.client(), tasks,
                 () -> new TaskSuccession(swarm, clusters.list(swarm.namespace())), backups::restoring, threads);
         var memory = new BusMemoryGateway(bus, swarm.clusterUid());
@@ -163,12 +165,12 @@ final class MeshOperator {
         this.ledgerSync = new LedgerSync(hivemind, ledgerState, declarations, states, this::trust, new Caches(), gate,
                 this::heard);
         this.entrySync = new MemoryEntrySync(memory,
-                () -> memories.list(swarm.namespace()), () -> clusterSignals.one(swarm.namespace(), swarm.cluster()));
+                () -> memories.list(swarm.namespace()), this::clusterChanged);
         var uploads = new UploadUse(() -> tasks.list(swarm.namespace()), clock);
         tasks.listen(uploads::changed);
         this.artifacts = new ArtifactSweep(memory, hivemind, uploads,
-                () -> clusterSignals.one(swarm.namespace(), swarm.cluster()));
-        this.writes = new WriteWatch(memory, () -> clusterSignals.one(swarm.namespace(), swarm.cluster()));
+                this::clusterChanged);
+        this.writes = new WriteWatch(memory, this::clusterChanged);
         this.deletedTasks = new DeletedTasksServer(bus, swarm.clusterUid(), artifacts, threads);
         this.variables = new VariableServer(vertx, swarm, tasks, api.client(), threads);
         this.controllers = new Controllers(api.client(), Labels.MESH_OPERATOR, swarm.namespace(), threads, lost)
@@ -191,20 +193,16 @@ final class MeshOperator {
     /** Subscribes to the bus. */
     Future<Void> listen() {
         return hivemind.start()
-                .compose(_ -> modelSync.listen())
-                .compose(_ -> scaling.listen())
-                .compose(_ -> deletedTasks.listen())
-                .compose(_ -> taskBackups.listen())
-                .compose(_ -> variables.listen());
+                .compose(_ -> Future.all(modelSync.listen(), scaling.listen(), deletedTasks.serveDeletedTasks(),
+                        deletedTasks.serveSpareUploads(), taskBackups.listen(), variables.listen()))
+                .onSuccess(all -> registrations = all.list())
+                .mapEmpty();
     }
 
     Future<Void> silence() {
-        return scaling.silence()
-                .eventually(taskBackups::silence)
-                .eventually(variables::silence)
-                .eventually(deletedTasks::silence)
-                .eventually(modelSync::silence)
-                .eventually(hivemind::stop);
+        return Future.join(registrations.stream().map(Bus.Registration::end).toList())
+                .eventually(hivemind::stop)
+                .mapEmpty();
     }
 
     /** Blocks until all caches are synced, then starts to synchronise the ledger. */
@@ -217,7 +215,7 @@ final class MeshOperator {
         backups.start(threads, () -> {
             ledgerSync.start(threads);
             artifacts.start(threads);
-            modelSync.start();
+            modelSync.start(threads);
         });
         scaling.start(threads);
     }
@@ -247,8 +245,12 @@ final class MeshOperator {
         return controllers.healthy();
     }
 
-    private void modelsChanged() {
+    private void clusterChanged() {
         clusterSignals.one(swarm.namespace(), swarm.cluster());
+    }
+
+    private void modelsChanged() {
+        clusterChanged();
         agents.list(swarm.namespace())
                 .stream()
                 .filter(agent -> !agent.getSpec().neuralModels().isEmpty())
@@ -279,7 +281,8 @@ final class MeshOperator {
         switch (what) {
             case LEADER_CHANGED -> {
                 tail.leaderChanged();
-                ledgerSync.leaderChanged();
+                // Another leader may have another epoch.
+                ledgerSync.wake();
             }
             case LEDGER_RESYNCED -> taskReconciler.resubmit();
             case ORPHAN_ENDED -> states.get(name).ifPresent(state -> acknowledgements.add(name, state.seq()));
@@ -289,7 +292,7 @@ final class MeshOperator {
         }
         for (var target : what.reconciled()) {
             switch (target) {
-                case CLUSTER -> clusterSignals.one(swarm.namespace(), swarm.cluster());
+                case CLUSTER -> clusterChanged();
                 case AGENTS -> agentSignals.all();
                 case TASKS -> taskSignals.all();
                 case ONE_TASK -> taskSignals.one(swarm.namespace(), name);

@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Does what the mesh operator's last order asks for, one thing at a time: a deletion, a restore, a requested backup, or a scheduled one.
  * Its state belongs to its own thread, which shares it only as an immutable report.
  */
-public final class BackupWorker implements AutoCloseable {
+public final class BackupWorker extends SyncLoop {
     private static final Logger LOG = LoggerFactory.getLogger(BackupWorker.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
     /** After a scheduled backup that failed or was incomplete, unless the interval is shorter. */
@@ -39,7 +38,6 @@ public final class BackupWorker implements AutoCloseable {
     private final Services services;
     private final InstantSource clock;
     private final Duration partTimeout;
-    private final SyncLoop loop = new SyncLoop(this::round);
     private volatile @Nullable BackupOrder order;
     private volatile BackupReport report = new BackupReport(null, null, null, null, null, null, null);
 
@@ -64,21 +62,18 @@ public final class BackupWorker implements AutoCloseable {
         this.partTimeout = partTimeout;
     }
 
-    public void start(ThreadFactory threads) {
-        loop.start(threads);
-    }
-
     /** Does not block. */
     public BackupReport take(BackupOrder next) {
         if (!next.equals(order)) {
             order = next;
-            loop.wake();
+            wake();
         }
         return report;
     }
 
     /** Returns the pause until the next round. */
-    Duration round() {
+    @Override
+    protected Duration round() {
         var now = order;
         if (now == null) {
             return LIST_INTERVAL;
@@ -257,11 +252,5 @@ public final class BackupWorker implements AutoCloseable {
             LOG.atWarn().addKeyValue("problem", sentence).log("a backup or restore has failed");
         }
         problem = sentence;
-    }
-
-    /** Blocks until the work has been interrupted. */
-    @Override
-    public void close() {
-        loop.close();
     }
 }

@@ -171,13 +171,7 @@ final class ResourceApplier {
 
     /** Records a failure; false when the namespace is terminating. */
     private boolean note(ApplyResult<?> answer, String kind, String name) {
-        return switch (answer) {
-            case ApplyResult.Unchanged<?> _,ApplyResult.Written<?> _ -> true;
-            case ApplyResult.NameTaken<?> _ -> failures.add(new ApplyFailure.NameTaken(kind, name));
-            case ApplyResult.Former<?> _ -> failures.add(new ApplyFailure.Former(kind, name));
-            case ApplyResult.Awaited<?> awaited -> failures.add(new ApplyFailure.Awaited(awaited.words()));
-            case ApplyResult.Refused<?> refused -> failures.add(new ApplyFailure.Refused(kind, name, refused.words()));
-            case ApplyResult.Ending<?> _ -> false;
-        };
+        ApplyFailure.of(answer, kind, name).ifPresent(failures::add);
+        return !(answer instanceof ApplyResult.Ending);
     }
 }

@@ -168,15 +168,8 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
             case ApplyResult.Unchanged<Secret>(var secret) -> certified(held, secret, cache, context);
             case ApplyResult.Written<Secret>(var secret) -> certified(held, secret, cache, context);
             case ApplyResult.Ending<Secret> _ -> UpdateControl.noUpdate();
-            case ApplyResult.Former<Secret> _ ->
-                hindered(held, new ApplyFailure.Former("Secret", name), cache, context);
-            case ApplyResult.Awaited<Secret>(var words) ->
-                hindered(held, new ApplyFailure.Awaited(words), cache, context);
-            case ApplyResult.NameTaken<Secret> _ -> hindered(held, new ApplyFailure.NameTaken("Secret", name), cache,
-                    context);
-            case ApplyResult.Refused<Secret>(var words) ->
-                hindered(held, new ApplyFailure.Refused("Secret", name, words),
-                        cache, context);
+            case ApplyResult<Secret> failed ->
+                hindered(held, ApplyFailure.of(failed, "Secret", name).orElseThrow(), cache, context);
         };
     }
 

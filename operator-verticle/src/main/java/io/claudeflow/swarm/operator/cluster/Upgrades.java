@@ -33,9 +33,8 @@ final class Upgrades {
                 }
             } catch (KubernetesClientException e) {
                 // A conflict means that the pod exists, and the cache does not have it yet.
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT
-                        && ApplyResult.of(e) instanceof ApplyResult.Refused<?>(var words)) {
-                    failures.add(new ApplyFailure.Refused("Pod", name, words));
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                    ApplyFailure.of(ApplyResult.of(e), "Pod", name).ifPresent(failures::add);
                 }
             }
         }

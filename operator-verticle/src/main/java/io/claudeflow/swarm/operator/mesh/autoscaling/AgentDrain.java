@@ -5,7 +5,6 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.AutoscalingStatus;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import java.time.Duration;
 import java.util.Comparator;
@@ -84,8 +83,7 @@ public record AgentDrain(HivemindClient hivemind, ScalingState state, ScalePlan 
 
     /** Returns which agents are idle. */
     private Predicate<SwarmAgent> cordon(List<SwarmAgent> some, Duration lifetime) {
-        var busy = (HivemindReply.BusyAgents) hivemind.ask(CommandTrigger.SCALING,
-                new HivemindCommand.CordonAgents(uids(some), lifetime), TraceContext.unsampled());
+        var busy = (HivemindReply.BusyAgents) hivemind.ask(new HivemindCommand.CordonAgents(uids(some), lifetime), TraceContext.unsampled());
         return among(busy.agentUids()).negate();
     }
 

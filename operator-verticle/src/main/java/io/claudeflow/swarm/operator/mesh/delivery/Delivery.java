@@ -14,7 +14,6 @@ import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.workspace.check.DroppedCode;
 import java.io.IOException;
@@ -327,7 +326,7 @@ final class Delivery {
             return task.getStatus().decision() == null
                     ? NO_EVIDENCE
                     : (HivemindReply.Evidence) parts.hivemind()
-                            .ask(CommandTrigger.TASK_DELIVERED, new HivemindCommand.ReadEvidence(task.ledgerUid()),
+                            .ask(new HivemindCommand.ReadEvidence(task.ledgerUid()),
                                     TraceContext.ofUid(task.ledgerUid()));
         } catch (SwarmException e) {
             if (e.code().blame() != ErrorCode.Blame.USER) {

@@ -12,7 +12,6 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.DeclaredAgents;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.ledger.InitialSyncGate;
@@ -226,7 +225,7 @@ public final class TaskJobs {
     private void tell(JobStep.Report report, @Nullable String reason, String message) {
         var uid = report.step().taskUid();
         parts.hivemind()
-                .ask(CommandTrigger.JOB_SEEN, new JobReport(report.step(), report.podUid(), report.phase(),
+                .ask(new JobReport(report.step(), report.podUid(), report.phase(),
                         report.exitCode(), reason, message), TraceContext.ofUid(uid));
         reported.computeIfAbsent(uid, _ -> ConcurrentHashMap.newKeySet()).add(report);
     }

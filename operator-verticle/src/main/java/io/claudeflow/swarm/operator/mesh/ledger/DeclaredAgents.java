@@ -31,7 +31,7 @@ public final class DeclaredAgents {
         return Future
                 .all(new DeclareAgents(List.copyOf(agents), asOf).parts()
                         .stream()
-                        .map(part -> hivemind.send(CommandTrigger.AGENTS_LISTED, part, TraceContext.root()))
+                        .map(part -> hivemind.send(part, TraceContext.root()))
                         .toList())
                 .<Void>mapEmpty()
                 .onSuccess(_ -> {
@@ -45,22 +45,21 @@ public final class DeclaredAgents {
         if (agent.equals(told.get(agent.agentUid()))) {
             return;
         }
-        hivemind.ask(CommandTrigger.AGENT_APPLIED, new DeclareAgents(List.of(agent), null),
+        hivemind.ask(new DeclareAgents(List.of(agent), null),
                 TraceContext.ofUid(agent.agentUid()));
         told.put(agent.agentUid(), agent);
     }
 
     /** Returns the UIDs of the agents that hold a step or are about to get one. */
     public Set<String> busy() {
-        return ((HivemindReply.BusyAgents) hivemind.ask(CommandTrigger.AGENT_OUTDATED,
-                new HivemindCommand.CordonAgents(Set.of(), Duration.ZERO), TraceContext.unsampled())).agentUids();
+        return ((HivemindReply.BusyAgents) hivemind.ask(new HivemindCommand.CordonAgents(Set.of(), Duration.ZERO), TraceContext.unsampled())).agentUids();
     }
 
     /** Removes the agent of a pod that is gone, so that its token is refused. Sends nothing for a pod that was never declared. */
     public void gone(String podUid, String reason) {
         var before = told.values().stream().filter(agent -> agent.podUid().equals(podUid)).findFirst().orElse(null);
         if (before != null) {
-            hivemind.ask(CommandTrigger.AGENT_POD_GONE, new RemoveAgents(List.of(podUid), reason),
+            hivemind.ask(new RemoveAgents(List.of(podUid), reason),
                     TraceContext.ofUid(before.agentUid()));
             told.remove(before.agentUid(), before);
         }

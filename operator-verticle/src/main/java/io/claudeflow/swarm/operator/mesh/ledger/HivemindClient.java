@@ -19,17 +19,18 @@ public interface HivemindClient {
      * Sends a command to the leader. While there is no leader or it does not answer, retries with the same key for at most
      * {@link #LONGEST}.
      */
-    Future<HivemindReply> send(CommandTrigger row, HivemindCommand command, TraceContext trace);
+    Future<HivemindReply> send(HivemindCommand command, TraceContext trace);
 
     /** Sends a command once, without retries. */
-    Future<HivemindReply> once(CommandTrigger row, HivemindCommand command, Duration deadline);
+    Future<HivemindReply> once(HivemindCommand command, Duration deadline);
 
     /** {@link #send}, awaited on the calling virtual thread. */
-    default HivemindReply ask(CommandTrigger row, HivemindCommand command, TraceContext trace) {
+    default HivemindReply ask(HivemindCommand command, TraceContext trace) {
         try {
-            return send(row, command, trace).await(LONGEST.toMillis() + 1_000, TimeUnit.MILLISECONDS);
+            return send(command, trace).await(LONGEST.toMillis() + 1_000, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new SwarmException(ErrorCode.INDETERMINATE, "the hive-mind did not answer " + row, e);
+            throw new SwarmException(ErrorCode.INDETERMINATE,
+                    "the hive-mind did not answer " + command.getClass().getSimpleName(), e);
         }
     }
 }

@@ -11,7 +11,6 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * single agent is declared and no task submitted, so the complete list cannot remove anything newer. Afterwards it cancels the ledger's
  * tasks whose SwarmTask was deleted while no mesh operator ran. Runs on its own virtual thread.
  */
-public final class LedgerSync implements AutoCloseable {
+public final class LedgerSync extends SyncLoop {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerSync.class);
     private static final Duration KEYS_EVERY = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -48,7 +47,6 @@ public final class LedgerSync implements AutoCloseable {
     private final Supplier<TrustUpdate> trust;
     private final Inventory inventory;
     private final LedgerEventRouter.Listener listener;
-    private final SyncLoop loop = new SyncLoop(this::round);
     private final InitialSyncGate gate;
     private @Nullable Long epoch;
     private boolean swept;
@@ -77,17 +75,8 @@ public final class LedgerSync implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Starts the thread; every cache must be complete. */
-    public void start(ThreadFactory threads) {
-        loop.start(threads);
-    }
-
-    /** Another leader was heard: checks the epoch again. */
-    public void leaderChanged() {
-        loop.wake();
-    }
-
-    private Duration round() {
+    @Override
+    protected Duration round() {
         if (latestKeys == null || System.nanoTime() - keysReadAt >= KEYS_EVERY.toNanos()) {
             try {
                 latestKeys = trust.get();
@@ -129,7 +118,7 @@ public final class LedgerSync implements AutoCloseable {
 
     /** Sends keys and agents concurrently, so that the ledger writes them into one entry. */
     private void converge(TrustUpdate keys, long asOf) {
-        var trusted = hivemind.send(CommandTrigger.KEYS_READ, keys, TraceContext.root());
+        var trusted = hivemind.send(keys, TraceContext.root());
         var declared = declarations.all(inventory.agents(), asOf);
         await(trusted.compose(_ -> declared));
         told = keys;
@@ -151,8 +140,7 @@ public final class LedgerSync implements AutoCloseable {
         for (int i = 0; i < gone.size(); i += TOGETHER) {
             var some = gone.subList(i, Math.min(i + TOGETHER, gone.size()));
             await(Future.all(some.stream()
-                    .map(uid -> hivemind.send(CommandTrigger.TASK_DELETED,
-                            new CancelTask(uid, "the SwarmTask was deleted"), TraceContext.ofUid(uid)))
+                    .map(uid -> hivemind.send(new CancelTask(uid, "the SwarmTask was deleted"), TraceContext.ofUid(uid)))
                     .toList()));
             some.forEach(states::orphaned);
         }
@@ -169,13 +157,13 @@ public final class LedgerSync implements AutoCloseable {
     }
 
     private void tell(TrustUpdate keys) {
-        hivemind.ask(CommandTrigger.KEYS_READ, keys, TraceContext.root());
+        hivemind.ask(keys, TraceContext.root());
         told = keys;
     }
 
     @Override
     public void close() {
         gate.set(false);
-        loop.close();
+        super.close();
     }
 }

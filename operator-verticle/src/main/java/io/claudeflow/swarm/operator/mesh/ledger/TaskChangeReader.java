@@ -7,13 +7,12 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.operator.shared.retry.SyncLoop;
 import io.vertx.core.Promise;
 import java.time.Duration;
-import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the ledger's task changes by long polling, on its own virtual thread. A change of leader ends a pending request at once. */
-public final class TaskChangeReader implements AutoCloseable {
+public final class TaskChangeReader extends SyncLoop {
     private static final Logger LOG = LoggerFactory.getLogger(TaskChangeReader.class);
     private static final int LARGEST = 256;
     private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(10);
@@ -22,7 +21,6 @@ public final class TaskChangeReader implements AutoCloseable {
 
     private final HivemindClient hivemind;
     private final TaskStateCache states;
-    private final SyncLoop loop = new SyncLoop(this::round);
     private volatile @Nullable Promise<HivemindReply> asked;
 
     public TaskChangeReader(HivemindClient hivemind, TaskStateCache states) {
@@ -30,20 +28,17 @@ public final class TaskChangeReader implements AutoCloseable {
         this.states = states;
     }
 
-    public void start(ThreadFactory threads) {
-        loop.start(threads);
-    }
-
     /** Another leader was heard: fails the request that is pending at the former one. */
     public void leaderChanged() {
-        loop.wake();
+        wake();
         var outstanding = asked;
         if (outstanding != null) {
             outstanding.tryFail(new SwarmException(ErrorCode.UNAVAILABLE, "the hive-mind has another leader"));
         }
     }
 
-    private Duration round() {
+    @Override
+    protected Duration round() {
         try {
             read();
             return Duration.ZERO;
@@ -57,7 +52,7 @@ public final class TaskChangeReader implements AutoCloseable {
         Promise<HivemindReply> promise = Promise.promise();
         asked = promise;
         var command = new TailTasks(states.position(), LARGEST, LONG_POLL_TIMEOUT);
-        hivemind.once(CommandTrigger.TAIL, command, LONG_POLL_TIMEOUT.plus(GRACE))
+        hivemind.once(command, LONG_POLL_TIMEOUT.plus(GRACE))
                 .onSuccess(promise::tryComplete)
                 .onFailure(promise::tryFail);
         switch (promise.future().await()) {
@@ -67,10 +62,5 @@ public final class TaskChangeReader implements AutoCloseable {
             case HivemindReply other -> throw new SwarmException(ErrorCode.UNAVAILABLE,
                     "cannot tail the ledger from that position: " + other);
         }
-    }
-
-    @Override
-    public void close() {
-        loop.close();
     }
 }

@@ -8,7 +8,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.memory.SpareUploads;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.retry.SyncLoop;
@@ -18,16 +17,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The operator's part in freeing the memory of artifacts and other data of tasks. It has a gateway sweep periodically, tells gateways which
- * tasks are deleted and which uploads are spare, and follows the memory's usage.
+ * tasks are deleted and which uploads are spare, and follows the memory's usage. Start it only after a restore has ended.
  */
-public final class ArtifactSweep implements AutoCloseable {
+public final class ArtifactSweep extends SyncLoop {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactSweep.class);
     private static final Duration USAGE_INTERVAL = Duration.ofSeconds(5);
     private static final int ROUNDS_PER_SWEEP = 6;
@@ -36,7 +34,6 @@ public final class ArtifactSweep implements AutoCloseable {
     private final HivemindClient hivemind;
     private final UploadUse swarmTasks;
     private final Runnable spaceChanged;
-    private final SyncLoop loop = new SyncLoop(this::round);
     private volatile @Nullable ConditionState space;
     private volatile @Nullable ConditionState folder;
     private long rounds;
@@ -50,12 +47,8 @@ public final class ArtifactSweep implements AutoCloseable {
         this.spaceChanged = spaceChanged;
     }
 
-    /** The caches must be complete, and a restore must have ended. */
-    public void start(ThreadFactory threads) {
-        loop.start(threads);
-    }
-
-    private Duration round() {
+    @Override
+    protected Duration round() {
         try {
             if (memory.ask(new MemoryCommand.ReadUsage()) instanceof MemoryReply.Usage usage
                     && usage.capacityBytes() > 0) {
@@ -99,8 +92,7 @@ public final class ArtifactSweep implements AutoCloseable {
         // The cache is emptied when the operator stops.
         requireRunning();
         if (!deleted.isEmpty()) {
-            var found = (HivemindReply.FoundTasks) hivemind.ask(CommandTrigger.DATA_SWEPT,
-                    new HivemindCommand.FindTasks(deleted), TraceContext.unsampled());
+            var found = (HivemindReply.FoundTasks) hivemind.ask(new HivemindCommand.FindTasks(deleted), TraceContext.unsampled());
             deleted.removeAll(found.taskUids());
         }
         return deleted;
@@ -113,8 +105,7 @@ public final class ArtifactSweep implements AutoCloseable {
         var spare = swarmTasks.spare(names);
         requireRunning();
         if (!spare.isEmpty()) {
-            var used = (HivemindReply.FoundTasks) hivemind.ask(CommandTrigger.ROOM_NEEDED,
-                    new HivemindCommand.FindUploadsInUse(spare.keySet()), TraceContext.unsampled());
+            var used = (HivemindReply.FoundTasks) hivemind.ask(new HivemindCommand.FindUploadsInUse(spare.keySet()), TraceContext.unsampled());
             spare.keySet().removeAll(used.taskUids());
         }
         return new SpareUploads(spare.entrySet()
@@ -125,13 +116,8 @@ public final class ArtifactSweep implements AutoCloseable {
     }
 
     private void requireRunning() {
-        if (!loop.running()) {
+        if (!running()) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "the mesh operator does not know all tasks at the moment");
         }
-    }
-
-    @Override
-    public void close() {
-        loop.close();
     }
 }

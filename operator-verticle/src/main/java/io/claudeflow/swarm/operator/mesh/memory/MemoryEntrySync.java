@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -28,14 +27,13 @@ import org.slf4j.LoggerFactory;
  * of SwarmMemories at the start, after each deletion and every 30 seconds, so that entries of deleted ones disappear even if the deletion
  * was missed. No entry is written meanwhile, so that a list never removes a newer entry. Any virtual thread.
  */
-public final class MemoryEntrySync implements AutoCloseable {
+public final class MemoryEntrySync extends SyncLoop {
     private static final Logger LOG = LoggerFactory.getLogger(MemoryEntrySync.class);
     private static final Duration EVERY = Duration.ofSeconds(30);
 
     private final MemoryGateway gateway;
     private final Supplier<List<SwarmMemory>> memories;
     private final ReadWriteLock list = new ReentrantReadWriteLock();
-    private final SyncLoop loop = new SyncLoop(this::round);
     private final Runnable heard;
     private volatile @Nullable Encryption encryption;
 
@@ -49,11 +47,6 @@ public final class MemoryEntrySync implements AutoCloseable {
         this.heard = heard;
     }
 
-    /** Starts the thread; the cache must be complete. */
-    public void start(ThreadFactory threads) {
-        loop.start(threads);
-    }
-
     /** Writes an entry to the memory. Fails as the gateway does. */
     Kept keep(KeepEntry entry) {
         return (Kept) locked(list.readLock(), () -> gateway.ask(entry));
@@ -61,7 +54,7 @@ public final class MemoryEntrySync implements AutoCloseable {
 
     /** A SwarmMemory was deleted: triggers the removal of its entry. Does not block. */
     void deleted() {
-        loop.wake();
+        wake();
     }
 
     /** How the memory encrypts entries; empty: no gateway has answered yet. */
@@ -69,7 +62,8 @@ public final class MemoryEntrySync implements AutoCloseable {
         return Optional.ofNullable(encryption);
     }
 
-    private Duration round() {
+    @Override
+    protected Duration round() {
         sweep();
         look();
         return EVERY;
@@ -110,11 +104,5 @@ public final class MemoryEntrySync implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-    }
-
-    /** Blocks until no list is being sent. The cache must stop only after that, because an empty list would remove all entries. */
-    @Override
-    public void close() {
-        loop.close();
     }
 }

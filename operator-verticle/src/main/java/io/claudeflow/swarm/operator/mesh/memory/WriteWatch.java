@@ -8,12 +8,11 @@ import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.retry.SyncLoop;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ThreadFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks the gateways whether the memory still takes writes. Their pods cannot show that, because they stay ready while the backend is away. */
-public final class WriteWatch implements AutoCloseable {
+public final class WriteWatch extends SyncLoop {
     private static final Logger LOG = LoggerFactory.getLogger(WriteWatch.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration INTERVAL_IN_DOUBT = Duration.ofSeconds(1);
@@ -22,7 +21,6 @@ public final class WriteWatch implements AutoCloseable {
 
     private final MemoryGateway memory;
     private final Runnable changed;
-    private final SyncLoop loop = new SyncLoop(this::round);
     private volatile boolean lost;
     /** After a restart of this operator, the first answer counts, so that the condition does not vanish during an outage. */
     private int doubts = ANSWERS_UNTIL_LOST - 1;
@@ -33,11 +31,8 @@ public final class WriteWatch implements AutoCloseable {
         this.changed = changed;
     }
 
-    public void start(ThreadFactory threads) {
-        loop.start(threads);
-    }
-
-    Duration round() {
+    @Override
+    protected Duration round() {
         try {
             boolean refused = memory.ask(new MemoryCommand.CheckWrites()) instanceof MemoryReply.Writes writes
                     && writes.lost();
@@ -59,10 +54,5 @@ public final class WriteWatch implements AutoCloseable {
                 ? Optional.of(ConditionState.no(ConditionCatalog.MEMORY_WRITABLE, ConditionCatalog.MEMORY_UNAVAILABLE,
                         "The gateways run, but their backend acknowledges no writes; see its pods (component=memory)."))
                 : Optional.empty();
-    }
-
-    @Override
-    public void close() {
-        loop.close();
     }
 }

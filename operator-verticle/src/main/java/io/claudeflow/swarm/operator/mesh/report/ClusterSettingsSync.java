@@ -12,7 +12,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SetTopology;
 import io.claudeflow.swarm.mesh.hivemind.SwarmModels;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
 import io.claudeflow.swarm.operator.mesh.decision.ConsensusSettings;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.ledger.InitialSyncGate;
 import io.claudeflow.swarm.operator.shared.spec.AgentTypeAllocation;
@@ -61,12 +60,12 @@ final class ClusterSettingsSync {
         try {
             int wanted = ClusterDefaults.hivemindReplicas(cluster);
             if (!Integer.valueOf(wanted).equals(replicas)) {
-                ask(cluster, CommandTrigger.REPLICAS_CHANGED, new SetMembership(wanted, generation));
+                ask(cluster, new SetMembership(wanted, generation));
                 replicas = wanted;
             }
             var next = Places.of(cluster);
             if (!next.equals(places)) {
-                ask(cluster, CommandTrigger.TOPOLOGY_CHANGED, new SetTopology(next.topology(), next.ringOrder(),
+                ask(cluster, new SetTopology(next.topology(), next.ringOrder(),
                         next.consensus(), generation, next.models()));
                 places = next;
             }
@@ -77,7 +76,7 @@ final class ClusterSettingsSync {
         }
     }
 
-    private void ask(SwarmCluster cluster, CommandTrigger row, HivemindCommand command) {
-        hivemind.ask(row, command, TraceContext.ofUid(cluster.getMetadata().getUid()));
+    private void ask(SwarmCluster cluster, HivemindCommand command) {
+        hivemind.ask(command, TraceContext.ofUid(cluster.getMetadata().getUid()));
     }
 }

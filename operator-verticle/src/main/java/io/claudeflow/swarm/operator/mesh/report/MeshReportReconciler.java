@@ -13,7 +13,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.DrainSwarm;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.memory.MemoryReply.Encryption;
 import io.claudeflow.swarm.operator.mesh.decision.DecisionEvents;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.DrainState;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.ledger.InitialSyncGate;
@@ -116,7 +115,7 @@ public final class MeshReportReconciler implements Reconciler<SwarmCluster> {
         if (left.isPositive() && !drainSent && parts.gate().open()) {
             try {
                 parts.hivemind()
-                        .ask(CommandTrigger.CLUSTER_DELETED, new DrainSwarm(left, "the SwarmCluster was deleted"),
+                        .ask(new DrainSwarm(left, "the SwarmCluster was deleted"),
                                 TraceContext.ofUid(parts.swarm().clusterUid()));
                 drainSent = true;
             } catch (SwarmException e) {

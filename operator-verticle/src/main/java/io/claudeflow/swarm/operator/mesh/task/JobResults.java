@@ -11,7 +11,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.memory.UploadUse;
 import java.time.Duration;
 import java.time.Instant;
@@ -174,7 +173,7 @@ final class JobResults {
 
     private HivemindReply.Runs runs(String uid, int after, boolean whole) {
         return (HivemindReply.Runs) parts.hivemind()
-                .ask(CommandTrigger.JOB_ENDED, new HivemindCommand.ReadRuns(uid, after, whole),
+                .ask(new HivemindCommand.ReadRuns(uid, after, whole),
                         TraceContext.unsampled());
     }
 }

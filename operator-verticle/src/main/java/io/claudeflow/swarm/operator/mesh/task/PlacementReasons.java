@@ -8,7 +8,6 @@ import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.ledger.StatusWriteThrottle;
 import java.time.Duration;
@@ -56,7 +55,7 @@ final class PlacementReasons {
         var uid = state.taskUid();
         if (pacing.next(uid, false).isZero()) {
             try {
-                var reply = hivemind.once(CommandTrigger.TASK_WAITS, new ReadPlacement(uid), DEADLINE)
+                var reply = hivemind.once(new ReadPlacement(uid), DEADLINE)
                         .await(DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
                 if (reply instanceof HivemindReply.Placement(var placement)) {
                     last.put(uid, placement);

@@ -11,7 +11,6 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.operator.mesh.job.JobImage;
 import io.claudeflow.swarm.operator.mesh.job.JobNames;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.schedule.Schedules;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ReadAfterWriteCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
@@ -268,7 +267,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         if (concerned) {
             // Sent even while the gate is closed: the sweep may have listed the SwarmTasks before this deletion.
             parts.hivemind()
-                    .ask(CommandTrigger.TASK_DELETED, new CancelTask(uid, "the SwarmTask was deleted"),
+                    .ask(new CancelTask(uid, "the SwarmTask was deleted"),
                             TraceContext.ofUid(uid));
             parts.states().orphaned(uid);
         }
@@ -285,8 +284,7 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         } else if (state != null && state.generation() == TaskSender.RESTORED) {
             // It has ended after the backup was made, and must not run again.
             parts.hivemind()
-                    .ask(CommandTrigger.TASK_CANCELLED,
-                            new CancelTask(state.taskUid(), "the SwarmTask has ended already"),
+                    .ask(new CancelTask(state.taskUid(), "the SwarmTask has ended already"),
                             TraceContext.ofUid(state.taskUid()));
         }
         if (state == null) {
@@ -382,5 +380,4 @@ public final class SwarmTaskReconciler implements Reconciler<SwarmTask> {
         }
         return UpdateControl.noUpdate();
     }
-
 }

@@ -5,7 +5,6 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.UpdateTask;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.taskjson.TaskPlan;
@@ -43,14 +42,13 @@ final class TaskChange {
                 plan instanceof TaskPlan.Planned(var planned) ? planned : null,
                 fixed ? TaskSpecMapper.budget(spec) : null);
         try {
-            hivemind.ask(CommandTrigger.TASK_CHANGED, update, TraceContext.ofUid(uid));
+            hivemind.ask(update, TraceContext.ofUid(uid));
         } catch (SwarmException e) {
             if (!e.code().equals(ErrorCode.INVALID)) {
                 throw e;
             }
             if (restored) {
-                hivemind.ask(CommandTrigger.TASK_CHANGED,
-                        new UpdateTask(uid, update.generation(), update.suspend(), update.priority(), null, null),
+                hivemind.ask(new UpdateTask(uid, update.generation(), update.suspend(), update.priority(), null, null),
                         TraceContext.ofUid(uid));
             }
             return TaskStatus.changeRefused(e.getMessage());

@@ -11,7 +11,6 @@ import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
 import io.claudeflow.swarm.operator.mesh.memory.UploadUse;
@@ -92,7 +91,7 @@ final class TaskRerun {
             var command = new HivemindCommand.RerunTask(task.ledgerUid(), meta.getGeneration(),
                     Boolean.TRUE.equals(rerun.all()), rerun.parameters(),
                     TaskSpecMapper.budget(task.getSpec()), corrections, rerun.items());
-            hivemind.ask(CommandTrigger.TASK_RERUN, command, TraceContext.ofUid(task.ledgerUid()));
+            hivemind.ask(command, TraceContext.ofUid(task.ledgerUid()));
             return null;
         } catch (SwarmException e) {
             if (e.code().blame() != ErrorCode.Blame.USER) {

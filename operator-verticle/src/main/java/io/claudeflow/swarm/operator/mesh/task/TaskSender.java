@@ -10,7 +10,6 @@ import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.CancelTask;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.shared.adapter.kube.StatusWriter;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
@@ -173,8 +172,7 @@ final class TaskSender {
     private void askToCancel(SwarmTask task) {
         var uid = task.ledgerUid();
         parts.hivemind()
-                .ask(CommandTrigger.TASK_CANCELLED,
-                        new CancelTask(uid, InterruptedJobs.reason(task, parts.clock().instant())),
+                .ask(new CancelTask(uid, InterruptedJobs.reason(task, parts.clock().instant())),
                         TraceContext.ofUid(uid));
         sent.put(uid, sent(task).cancelled(parts.clock().instant()));
     }

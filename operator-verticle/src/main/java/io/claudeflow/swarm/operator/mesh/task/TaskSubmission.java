@@ -8,7 +8,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SubmitTask;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
@@ -24,8 +23,7 @@ final class TaskSubmission {
         var meta = task.getMetadata();
         var trace = span.context();
         try {
-            hivemind.ask(CommandTrigger.TASK_APPLIED,
-                    new SubmitTask(task.ledgerUid(), TaskOrigin.KUBERNETES, meta.getNamespace(), meta.getName(),
+            hivemind.ask(new SubmitTask(task.ledgerUid(), TaskOrigin.KUBERNETES, meta.getNamespace(), meta.getName(),
                             TaskSpecMapper.submitter(meta), meta.getGeneration(), spec, trace.header(),
                             PersonName.printable(meta.getAnnotations().getOrDefault(PersonName.ANNOTATION, ""))),
                     trace);

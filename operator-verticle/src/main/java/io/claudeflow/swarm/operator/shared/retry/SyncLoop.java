@@ -5,26 +5,23 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Repeats a synchronisation on a thread of its own: after a pause, or sooner when it is woken. Any thread. */
-public final class SyncLoop implements AutoCloseable {
+public abstract class SyncLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SyncLoop.class);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
-    private final Supplier<Duration> round;
     private final BlockingQueue<Boolean> wake = new ArrayBlockingQueue<>(1);
     private volatile @Nullable Thread thread;
     private volatile boolean closed;
 
-    /** @param round synchronises once, and returns the pause until the next time */
-    public SyncLoop(Supplier<Duration> round) {
-        this.round = round;
-    }
+    /** Synchronises once, and returns the pause until the next time. */
+    protected abstract Duration round();
 
+    /** The caches that a round reads must be complete. */
     public void start(ThreadFactory threads) {
         var running = threads.newThread(this::run);
         thread = running;
@@ -54,7 +51,7 @@ public final class SyncLoop implements AutoCloseable {
     /** An unexpected failure must not end the thread, because the operator would stay healthy and never synchronise again. */
     private Duration attempt() {
         try {
-            return round.get();
+            return round();
         } catch (RuntimeException e) {
             if (closed) {
                 return Duration.ZERO;
@@ -64,7 +61,7 @@ public final class SyncLoop implements AutoCloseable {
         }
     }
 
-    /** Blocks until no round is under way. */
+    /** Blocks until no round is under way. Close the loop before its caches, because a stopped cache looks as if everything was deleted. */
     @Override
     public void close() {
         var running = thread;

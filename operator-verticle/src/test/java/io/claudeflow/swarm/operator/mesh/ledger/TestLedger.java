@@ -40,15 +40,15 @@ public final class TestLedger implements HivemindClient {
     }
 
     @Override
-    public Future<HivemindReply> send(CommandTrigger row, HivemindCommand command, TraceContext trace) {
-        received.add(row.checked(command));
-        var answer = row == CommandTrigger.AGENT_OUTDATED ? new HivemindReply.BusyAgents(busy) : reply;
+    public Future<HivemindReply> send(HivemindCommand command, TraceContext trace) {
+        received.add(command);
+        var answer = command instanceof HivemindCommand.CordonAgents ? new HivemindReply.BusyAgents(busy) : reply;
         return failure == null ? Future.succeededFuture(answer) : Future.failedFuture(failure);
     }
 
     @Override
-    public Future<HivemindReply> once(CommandTrigger row, HivemindCommand command, Duration deadline) {
-        return send(row, command, TraceContext.root());
+    public Future<HivemindReply> once(HivemindCommand command, Duration deadline) {
+        return send(command, TraceContext.root());
     }
 
     /** The received commands of one type. */

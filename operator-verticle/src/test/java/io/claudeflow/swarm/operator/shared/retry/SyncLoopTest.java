@@ -11,12 +11,15 @@ class SyncLoopTest {
     @Test
     void aRoundThatThrowsIsRepeated() {
         var rounds = new AtomicInteger();
-        var loop = new SyncLoop(() -> {
-            if (rounds.incrementAndGet() == 1) {
-                throw new IllegalStateException("the first round fails");
+        var loop = new SyncLoop() {
+            @Override
+            protected Duration round() {
+                if (rounds.incrementAndGet() == 1) {
+                    throw new IllegalStateException("the first round fails");
+                }
+                return Duration.ofHours(1);
             }
-            return Duration.ofHours(1);
-        });
+        };
         try (loop) {
             loop.wake();
             loop.start(Thread.ofVirtual().factory());

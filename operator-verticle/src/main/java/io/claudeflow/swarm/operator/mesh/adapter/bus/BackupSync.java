@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells the backup pod what the SwarmCluster wants of it, and keeps its answer for the status. Any virtual thread. */
-public final class BackupSync implements AutoCloseable {
+public final class BackupSync extends SyncLoop {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSync.class);
     private static final Duration BUSY = Duration.ofMillis(500);
     private static final Duration IDLE = Duration.ofSeconds(5);
@@ -41,7 +41,6 @@ public final class BackupSync implements AutoCloseable {
     private final DrainState drain;
     private final Runnable changed;
     private final InstantSource clock;
-    private final SyncLoop loop = new SyncLoop(this::round);
     private volatile @Nullable BackupView view;
     private volatile @Nullable BackupOrder sent;
     private @Nullable Runnable whenRestored;
@@ -74,13 +73,13 @@ public final class BackupSync implements AutoCloseable {
         } else {
             then.run();
         }
-        loop.start(threads);
+        start(threads);
     }
 
     /** What the status should say; has a changed order sent. Does not block. */
     public BackupView view(SwarmCluster now) {
         if (!Objects.equals(order(now), sent)) {
-            loop.wake();
+            wake();
         }
         return Objects.requireNonNullElseGet(view, () -> BackupView.asWritten(now));
     }
@@ -124,7 +123,8 @@ public final class BackupSync implements AutoCloseable {
         return written != null && Objects.equals(asked, written.request()) ? null : asked;
     }
 
-    private Duration round() {
+    @Override
+    protected Duration round() {
         var now = cluster.get().orElse(null);
         if (now == null) {
             return IDLE;
@@ -172,12 +172,7 @@ public final class BackupSync implements AutoCloseable {
     }
 
     private Optional<SwarmCluster> scheduled() {
-        return (loop.running() ? cluster.get() : Optional.<SwarmCluster>empty())
+        return (running() ? cluster.get() : Optional.<SwarmCluster>empty())
                 .filter(now -> BackupSettings.of(now).enabled());
-    }
-
-    @Override
-    public void close() {
-        loop.close();
     }
 }

@@ -10,7 +10,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
-import io.claudeflow.swarm.operator.mesh.ledger.CommandTrigger;
 import io.claudeflow.swarm.operator.mesh.ledger.HivemindClient;
 import io.claudeflow.swarm.operator.mesh.ledger.LedgerStateCache;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
@@ -95,7 +94,7 @@ public final class BusHivemind implements HivemindClient {
             return;
         }
         reading = true;
-        once(CommandTrigger.LOOK, new HivemindCommand.ReadPresence(), HivemindChannels.ATTEMPT).onComplete(answer -> {
+        once(new HivemindCommand.ReadPresence(), HivemindChannels.ATTEMPT).onComplete(answer -> {
             if (answer.succeeded()) {
                 noticed(answer.result());
             }
@@ -168,16 +167,16 @@ public final class BusHivemind implements HivemindClient {
     }
 
     @Override
-    public Future<HivemindReply> once(CommandTrigger row, HivemindCommand command, Duration deadline) {
+    public Future<HivemindReply> once(HivemindCommand command, Duration deadline) {
         var leader = ledgerState.leader();
         return leader.isPresent()
-                ? request(leader.getAsInt(), row.checked(command), TraceContext.unsampled(), deadline)
+                ? request(leader.getAsInt(), command, TraceContext.unsampled(), deadline)
                 : Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE, "no leader is known"));
     }
 
     @Override
-    public Future<HivemindReply> send(CommandTrigger row, HivemindCommand command, TraceContext trace) {
-        var call = new Call(row.checked(command), trace,
+    public Future<HivemindReply> send(HivemindCommand command, TraceContext trace) {
+        var call = new Call(command, trace,
                 System.nanoTime() + LONGEST.toNanos());
         attempt(call, 0);
         return call.promise.future();

@@ -7,9 +7,7 @@ import io.claudeflow.swarm.mesh.memory.DeletedTasks;
 import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.claudeflow.swarm.operator.mesh.memory.ArtifactSweep;
 import io.vertx.core.Future;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 
@@ -19,7 +17,6 @@ public final class DeletedTasksServer {
     private final String clusterUid;
     private final ArtifactSweep sweep;
     private final ThreadFactory threads;
-    private final List<Bus.Registration> registrations = new CopyOnWriteArrayList<>();
 
     public DeletedTasksServer(Bus bus, String clusterUid, ArtifactSweep sweep, ThreadFactory threads) {
         this.bus = bus;
@@ -28,18 +25,13 @@ public final class DeletedTasksServer {
         this.threads = threads;
     }
 
-    public Future<Void> listen() {
-        return bus
-                .serve(DeletedTasks.CHANNEL,
-                        (request, _) -> answer(request, uids -> new DeletedTasks(sweep.deleted(uids))))
-                .onSuccess(registrations::add)
-                .compose(_ -> bus.serve(SpareUploads.CHANNEL, (request, _) -> answer(request, sweep::spare)))
-                .onSuccess(registrations::add)
-                .mapEmpty();
+    public Future<Bus.Registration> serveDeletedTasks() {
+        return bus.serve(DeletedTasks.CHANNEL,
+                (request, _) -> answer(request, uids -> new DeletedTasks(sweep.deleted(uids))));
     }
 
-    public Future<Void> silence() {
-        return Future.join(registrations.stream().map(Bus.Registration::end).toList()).mapEmpty();
+    public Future<Bus.Registration> serveSpareUploads() {
+        return bus.serve(SpareUploads.CHANNEL, (request, _) -> answer(request, sweep::spare));
     }
 
     private <T> Future<T> answer(DeletedTasks.Request request, Function<Set<String>, T> question) {

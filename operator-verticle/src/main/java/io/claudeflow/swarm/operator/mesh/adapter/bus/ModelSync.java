@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Sends the wanted models to the neural service: when they change, when the service asks, and every 30 seconds, because the bus may lose
  * messages. Also records the anomalies that the service finds as Events. Any virtual thread.
  */
-public final class ModelSync implements AutoCloseable {
+public final class ModelSync extends SyncLoop {
     private static final Logger LOG = LoggerFactory.getLogger(ModelSync.class);
     private static final Duration EVERY = Duration.ofSeconds(30);
     private static final Duration RETRY = Duration.ofSeconds(3);
@@ -44,10 +44,8 @@ public final class ModelSync implements AutoCloseable {
     private final EventRecorder events;
     private final ThreadFactory threads;
     private final Runnable changed;
-    private final SyncLoop loop = new SyncLoop(this::round);
     private volatile Answer last = new Answer(List.of(), Map.of());
     private volatile NeuralReply.@Nullable ModelStatus providers;
-    private Bus.@Nullable Registration subscription;
 
     private record Answer(List<DeclaredModel> declared, Map<String, NeuralReply.ModelStatus> states) {}
 
@@ -63,17 +61,8 @@ public final class ModelSync implements AutoCloseable {
         this.changed = changed;
     }
 
-    public Future<Void> listen() {
-        return bus.subscribe(NeuralChannels.EVENTS, this::heard).onSuccess(made -> subscription = made).mapEmpty();
-    }
-
-    public Future<Void> silence() {
-        return subscription == null ? Future.succeededFuture() : subscription.end();
-    }
-
-    /** The caches must be complete. */
-    public void start() {
-        loop.start(threads);
+    public Future<Bus.Registration> listen() {
+        return bus.subscribe(NeuralChannels.EVENTS, this::heard);
     }
 
     /** The state of the models that are wanted now; has them sent if they are others than last time. Does not block. */
@@ -82,7 +71,7 @@ public final class ModelSync implements AutoCloseable {
         var answer = last;
         var states = new HashMap<>(answer.states());
         if (!wanted.equals(answer.declared())) {
-            loop.wake();
+            wake();
             wanted.stream()
                     .filter(model -> !answer.declared().contains(model))
                     .forEach(model -> states.put(model.name(),
@@ -92,11 +81,11 @@ public final class ModelSync implements AutoCloseable {
     }
 
     private void heard(NeuralEvent event) {
-        if (!event.clusterUid().equals(swarm.clusterUid()) || !loop.running()) {
+        if (!event.clusterUid().equals(swarm.clusterUid()) || !running()) {
             return;
         }
         switch (event) {
-            case NeuralEvent.ModelsChanged _ -> loop.wake();
+            case NeuralEvent.ModelsChanged _ -> wake();
             case NeuralEvent.ProviderStatus(_, var status) -> {
                 if (!status.equals(providers)) {
                     providers = status;
@@ -120,7 +109,8 @@ public final class ModelSync implements AutoCloseable {
                 .filter(cluster -> cluster.getSpec().servesNeural());
     }
 
-    private Duration round() {
+    @Override
+    protected Duration round() {
         boolean answered = cluster().map(this::declare).orElse(true);
         return answered ? EVERY : RETRY;
     }
@@ -143,11 +133,5 @@ public final class ModelSync implements AutoCloseable {
             changed.run();
         }
         return !answer.states().isEmpty();
-    }
-
-    /** Blocks until no list is being sent: one from a stopped cache would be empty. */
-    @Override
-    public void close() {
-        loop.close();
     }
 }

@@ -25,9 +25,7 @@ import io.vertx.core.Future;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Asks the autoscaler, and carries its decision out: every second while there is work, else every five. It runs in the mesh operator that
  * holds the Lease, so there is one writer.
  */
-public final class ScalingLoop implements AutoCloseable {
+public final class ScalingLoop extends SyncLoop {
     private static final Logger LOG = LoggerFactory.getLogger(ScalingLoop.class);
     private static final Duration BUSY = Duration.ofSeconds(1);
     private static final Duration IDLE = Duration.ofSeconds(5);
@@ -50,8 +48,6 @@ public final class ScalingLoop implements AutoCloseable {
     private final AgentUsage usage;
     private final PendingRepositories repositories;
     private final ScaleWriter writer;
-    private final SyncLoop loop = new SyncLoop(this::round);
-    private Bus.@Nullable Registration subscription;
     private int failures;
 
     public ScalingLoop(Bus bus, SwarmId swarm, PrimaryResourceCache<SwarmCluster> clusters,
@@ -69,24 +65,16 @@ public final class ScalingLoop implements AutoCloseable {
         this.writer = writer;
     }
 
-    public Future<Void> listen() {
+    public Future<Bus.Registration> listen() {
         return bus.subscribe(AutoscalerChannels.LOAD, load -> {
             if (load.sample().mean() > 0) {
-                loop.wake();
+                wake();
             }
-        }).onSuccess(made -> subscription = made).mapEmpty();
+        });
     }
 
-    public Future<Void> silence() {
-        return subscription == null ? Future.succeededFuture() : subscription.end();
-    }
-
-    /** The caches must be complete. */
-    public void start(ThreadFactory threads) {
-        loop.start(threads);
-    }
-
-    private Duration round() {
+    @Override
+    protected Duration round() {
         try {
             var cluster = clusters.get(swarm.namespace(), swarm.cluster()).filter(swarm::is);
             cluster.filter(one -> !AutoscalingSpec.served(one.getSpec().autoscaling())).ifPresent(writer::clear);
@@ -140,10 +128,5 @@ public final class ScalingLoop implements AutoCloseable {
                 .await();
         writer.write(state, policy, decision, drain.towards(decision.desired(), ready));
         return decision.desired() == state.size() && fleet.starting() == 0 && made.size() <= state.size() ? IDLE : BUSY;
-    }
-
-    @Override
-    public void close() {
-        loop.close();
     }
 }

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Serves the SwarmTasks as a part of backups. Each page is read or written on a virtual thread. */
 public final class TaskBackupServer {
@@ -30,7 +29,6 @@ public final class TaskBackupServer {
     private final Supplier<TaskSuccession> succession;
     private final BooleanSupplier restoring;
     private final ThreadFactory threads;
-    private Bus.@Nullable Registration registration;
 
     public TaskBackupServer(Bus bus, KubernetesClient client, PrimaryResourceCache<SwarmTask> tasks,
             Supplier<TaskSuccession> succession, BooleanSupplier restoring, ThreadFactory threads) {
@@ -42,14 +40,8 @@ public final class TaskBackupServer {
         this.threads = threads;
     }
 
-    public Future<Void> listen() {
-        return bus.serve(BackupChannels.part(BackupPart.SWARMTASKS, 0), (request, _) -> start(request))
-                .onSuccess(served -> registration = served)
-                .mapEmpty();
-    }
-
-    public Future<Void> silence() {
-        return registration == null ? Future.succeededFuture() : registration.end();
+    public Future<Bus.Registration> listen() {
+        return bus.serve(BackupChannels.part(BackupPart.SWARMTASKS, 0), (request, _) -> start(request));
     }
 
     private Future<PartTransfer.Page> start(PartTransfer.Request request) {

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
-import org.jspecify.annotations.Nullable;
 
 /** Answers the hive-mind when a step needs its variables from Secrets and ConfigMaps. */
 public final class VariableServer {
@@ -30,7 +29,6 @@ public final class VariableServer {
     private final KubernetesClient client;
     private final ThreadFactory threads;
     private final Map<TaskVariables.Request, Future<TaskVariables>> recent = new ConcurrentHashMap<>();
-    private Bus.@Nullable Registration registration;
 
     public VariableServer(Vertx vertx, SwarmId swarm, PrimaryResourceCache<SwarmTask> tasks, KubernetesClient client,
             ThreadFactory threads) {
@@ -41,14 +39,8 @@ public final class VariableServer {
         this.threads = threads;
     }
 
-    public Future<Void> listen() {
-        return new Bus(vertx).serve(TaskVariables.CHANNEL, (request, _) -> recent.computeIfAbsent(request, this::start))
-                .onSuccess(served -> registration = served)
-                .mapEmpty();
-    }
-
-    public Future<Void> silence() {
-        return registration == null ? Future.succeededFuture() : registration.end();
+    public Future<Bus.Registration> listen() {
+        return new Bus(vertx).serve(TaskVariables.CHANNEL, (request, _) -> recent.computeIfAbsent(request, this::start));
     }
 
     private Future<TaskVariables> start(TaskVariables.Request request) {
