@@ -43,6 +43,7 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <!-- Whoever uses the package kube has it anyway; no other service does. -->
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-core</artifactId><optional>true</optional></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-aws</artifactId><optional>true</optional></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-auth-spi</artifactId><optional>true</optional></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-client-spi</artifactId><optional>true</optional></dependency>

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.cluster.DrainingPodReconciler;
 import io.claudeflow.swarm.operator.cluster.SwarmClusterReconciler;
@@ -12,7 +13,6 @@ import io.claudeflow.swarm.operator.cluster.unresolved.UnresolvedMemories;
 import io.claudeflow.swarm.operator.cluster.unresolved.UnresolvedTasks;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApiServer;
 import io.claudeflow.swarm.operator.shared.adapter.kube.Controllers;
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import java.time.Clock;
 import java.util.concurrent.ThreadFactory;

@@ -2,7 +2,7 @@ package io.claudeflow.swarm.operator;
 
 import static org.awaitility.Awaitility.await;
 
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.fabric8.kubernetes.api.model.Event;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -2,11 +2,11 @@ package io.claudeflow.swarm.operator;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.mesh.ledger.StatusWriteThrottle;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.mesh.ledger.TestLedger;
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;

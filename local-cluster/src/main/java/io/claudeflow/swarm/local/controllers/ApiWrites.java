@@ -18,21 +18,27 @@ final class ApiWrites {
         ignoring(Set.of(409), creation);
     }
 
-    /** Deletes the object at that path, if it still has that UID. */
-    static void delete(KubernetesClient client, String path, String uid, DeletionPropagation propagation) {
-        var options = Map.of("apiVersion", "v1", "kind", "DeleteOptions", "propagationPolicy", propagation.toString(),
-                "preconditions", Map.of("uid", uid));
-        // 409: another object now has that name.
-        ignoring(Set.of(404, 409), () -> client.raw(path, "DELETE", options));
+    /** False if the object is gone, or another object now has its name. */
+    static boolean unlessReplaced(Runnable write) {
+        return ignoring(Set.of(404, 409), write);
     }
 
-    private static void ignoring(Set<Integer> statuses, Runnable write) {
+    /** Deletes the object at that path, if it still has that UID. False if it has not. */
+    static boolean delete(KubernetesClient client, String path, String uid, DeletionPropagation propagation) {
+        var options = Map.of("apiVersion", "v1", "kind", "DeleteOptions", "propagationPolicy", propagation.toString(),
+                "preconditions", Map.of("uid", uid));
+        return unlessReplaced(() -> client.raw(path, "DELETE", options));
+    }
+
+    private static boolean ignoring(Set<Integer> statuses, Runnable write) {
         try {
             write.run();
+            return true;
         } catch (KubernetesClientException e) {
             if (!statuses.contains(e.getCode())) {
                 throw e;
             }
+            return false;
         }
     }
 }

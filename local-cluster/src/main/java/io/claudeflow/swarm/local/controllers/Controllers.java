@@ -1,29 +1,29 @@
 package io.claudeflow.swarm.local.controllers;
 
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
-import io.claudeflow.swarm.local.events.EventRecorder;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 
 /** Starts all controllers of a local cluster. They keep no state of their own: everything is read from the API. */
 public final class Controllers implements AutoCloseable {
     private final KubernetesClient client;
     private final Informers informers;
     private final EventRecorder events;
-    private final List<Controller> controllers;
+    private final WorkQueues queues;
+    private final GarbageCollector collector;
 
     private Controllers(KubernetesClient client, Informers informers, EventRecorder events,
-            List<Controller> controllers) {
+            WorkQueues queues, GarbageCollector collector) {
         this.client = client;
         this.informers = informers;
         this.events = events;
-        this.controllers = controllers;
+        this.queues = queues;
+        this.collector = collector;
     }
 
     /**
@@ -37,23 +37,23 @@ public final class Controllers implements AutoCloseable {
                 .with(config, http -> http.addOrReplaceInterceptor("metadata-only", new MetadataOnly()))
                 .build();
         var informers = new Informers(client);
-        var events = new EventRecorder(client, "local-controllers", "");
+        var events = EventRecorder.onNode(client, "local-controllers", "");
         var discovery = new ServedKinds(client);
         var collector = new GarbageCollector(client, discovery);
-        var controllers = new ArrayList<Controller>();
-        controllers.add(new ServiceAccountController(client, informers, authority(config)));
-        controllers.add(new PodBinder(client, informers, new EventRecorder(client, "default-scheduler", "")));
-        controllers.add(new NamespaceController(client, informers, discovery));
-        controllers.add(new VolumeController(client, informers, events, volumes));
-        controllers.add(new ReplicaSetController(client, informers, events));
-        controllers.add(new DeploymentController(client, informers, events));
-        controllers.add(new StatefulSetController(client, informers, events));
-        controllers.add(new JobController(client, informers, events));
-        controllers.add(new EndpointSliceController(client, informers));
-        controllers.add(collector);
+        var queues = new WorkQueues();
+        // Each controller registers its event handlers, and starts to work when the informers start.
+        var _ = new ServiceAccountController(client, informers, queues, authority(config));
+        var _ = new PodBinder(client, informers, queues, EventRecorder.onNode(client, "default-scheduler", ""));
+        var _ = new NamespaceController(client, informers, queues, discovery);
+        var _ = new VolumeController(client, informers, queues, events, volumes);
+        var _ = new ReplicaSetController(client, informers, queues, events);
+        var _ = new DeploymentController(client, informers, queues, events);
+        var _ = new StatefulSetController(client, informers, queues, events);
+        var _ = new JobController(client, informers, queues, events);
+        var _ = new EndpointSliceController(client, informers, queues);
         informers.start();
         collector.start();
-        return new Controllers(client, informers, events, controllers);
+        return new Controllers(client, informers, events, queues, collector);
     }
 
     private static String authority(Config config) {
@@ -70,7 +70,8 @@ public final class Controllers implements AutoCloseable {
     @Override
     public void close() {
         informers.close();
-        controllers.forEach(Controller::close);
+        queues.close();
+        collector.close();
         events.close();
         client.close();
     }

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.controllers;
 
-import io.claudeflow.swarm.local.events.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -17,17 +17,17 @@ import java.util.Map;
  * Reconciles Deployments: creates a ReplicaSet per template, and moves the replicas to the newest one in the steps that {@link Rollout}
  * plans. Revision numbers and old ReplicaSets are kept for {@code kubectl rollout history} and {@code undo}.
  */
-final class DeploymentController implements Controller {
+final class DeploymentController {
     private static final String REVISION = "deployment.kubernetes.io/revision";
 
     private final KubernetesClient client;
     private final EventRecorder events;
     private final WorkQueue<NamespacedName> queue;
 
-    DeploymentController(KubernetesClient client, Informers informers, EventRecorder events) {
+    DeploymentController(KubernetesClient client, Informers informers, WorkQueues queues, EventRecorder events) {
         this.client = client;
         this.events = events;
-        this.queue = new WorkQueue<>("deployments", 8, this::reconcile);
+        this.queue = queues.create("deployments", 8, this::reconcile);
         informers.onChange(Deployment.class, deployment -> queue.add(NamespacedName.of(deployment)));
         informers.onChange(ReplicaSet.class, set -> Owners.controller(set, "Deployment").ifPresent(queue::add));
         // Recreate waits until the last old pod is deleted, and ReplicaSets do not report pods that are being deleted.
@@ -178,10 +178,5 @@ final class DeploymentController implements Controller {
 
     private static long nextRevision(List<ReplicaSet> sets) {
         return sets.stream().mapToLong(DeploymentController::revision).max().orElse(0) + 1;
-    }
-
-    @Override
-    public void close() {
-        queue.close();
     }
 }

@@ -82,7 +82,7 @@ final class DeploymentReport {
     }
 
     /** The API server omits zeros. */
-    private static @Nullable Integer nullable(int value) {
+    static @Nullable Integer nullable(int value) {
         return value == 0 ? null : value;
     }
 

@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
  * with dashes>.<namespace>.pod.cluster.local}, which the kubelet's hosts file resolves. The slices show users and controllers which pods
  * are ready; name resolution does not use them.
  */
-final class EndpointSliceController implements Controller {
+final class EndpointSliceController {
     private final KubernetesClient client;
     private final Informers informers;
     private final WorkQueue<NamespacedName> queue;
 
-    EndpointSliceController(KubernetesClient client, Informers informers) {
+    EndpointSliceController(KubernetesClient client, Informers informers, WorkQueues queues) {
         this.client = client;
         this.informers = informers;
-        this.queue = new WorkQueue<>("endpoint-slices", 4, this::reconcile);
+        this.queue = queues.create("endpoint-slices", 4, this::reconcile);
         var services = informers.of(Service.class);
         informers.onChange(Service.class, service -> queue.add(NamespacedName.of(service)));
         informers.onChange(EndpointSlice.class, slice -> Owners.controller(slice, "Service").ifPresent(queue::add));
@@ -72,13 +72,7 @@ final class EndpointSliceController implements Controller {
             } else if (!Objects.equals(present.getEndpoints(), wanted.getEndpoints())
                     || !Objects.equals(present.getPorts(), wanted.getPorts())) {
                 // If the cache is behind, the conflict has this repeated.
-                client.discovery()
-                        .v1()
-                        .endpointSlices()
-                        .resource(present.edit()
-                                .withEndpoints(wanted.getEndpoints())
-                                .withPorts(wanted.getPorts())
-                                .build())
+                client.resource(present.edit().withEndpoints(wanted.getEndpoints()).withPorts(wanted.getPorts()).build())
                         .update();
             }
         } catch (KubernetesClientException e) {
@@ -145,10 +139,5 @@ final class EndpointSliceController implements Controller {
                         .withProtocol(port.getProtocol())
                         .withPort(number)
                         .build();
-    }
-
-    @Override
-    public void close() {
-        queue.close();
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
  * Deletes objects whose owners have all been deleted, and handles the finalizers {@code foregroundDeletion} and {@code orphan}, for all
  * kinds. When an owner is missing in the graph, it is read from the API server before any dependent is deleted.
  */
-final class GarbageCollector implements Controller {
+final class GarbageCollector implements AutoCloseable {
     private final OwnerGraph graph = new OwnerGraph();
     private final ServedKinds discovery;
     private final KindWatcher watcher;

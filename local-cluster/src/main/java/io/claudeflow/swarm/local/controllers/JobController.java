@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.controllers;
 
-import io.claudeflow.swarm.local.events.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -9,10 +9,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 
 /** Reconciles Jobs: runs pods until enough have succeeded or too many have failed. {@link JobDecision} plans each step. */
-final class JobController implements Controller {
+final class JobController {
     /** The maximum length of a pod's name before its five random letters. */
     private static final int MAX_PREFIX_LENGTH = 58;
     private static final String MANAGER = "kubernetes.io/job-controller";
@@ -23,12 +22,12 @@ final class JobController implements Controller {
     private final TrackedPods tracked;
     private final WorkQueue<NamespacedName> queue;
 
-    JobController(KubernetesClient client, Informers informers, EventRecorder events) {
+    JobController(KubernetesClient client, Informers informers, WorkQueues queues, EventRecorder events) {
         this.client = client;
         this.events = events;
         this.pods = new OwnedPods(client, events);
-        this.tracked = new TrackedPods(client, informers);
-        this.queue = new WorkQueue<>("jobs", 8, this::reconcile);
+        this.tracked = new TrackedPods(client, informers, queues);
+        this.queue = queues.create("jobs", 8, this::reconcile);
         informers.onChange(Job.class, job -> queue.add(NamespacedName.of(job)));
         informers.onChange(Pod.class, pod -> Owners.controller(pod, "Job").ifPresent(queue::add));
     }
@@ -96,11 +95,9 @@ final class JobController implements Controller {
         var prefix = job.getMetadata().getName() + "-";
         var name = prefix.substring(0, Math.min(MAX_PREFIX_LENGTH, prefix.length())) + PodTemplates.suffix();
         var pod = PodTemplates.pod(job.getSpec().getTemplate(), job, name);
-        var finalizers = new ArrayList<>(pod.getMetadata().getFinalizers());
-        if (!finalizers.contains(JobPods.FINALIZER)) {
-            finalizers.add(JobPods.FINALIZER);
+        if (!pod.hasFinalizer(JobPods.FINALIZER)) {
+            pod.getMetadata().getFinalizers().add(JobPods.FINALIZER);
         }
-        pod.getMetadata().setFinalizers(finalizers);
         return pod;
     }
 
@@ -116,11 +113,5 @@ final class JobController implements Controller {
         }
         ApiWrites.delete(client, "/apis/batch/v1/namespaces/" + key.namespace() + "/jobs/" + key.name(),
                 job.getMetadata().getUid(), DeletionPropagation.FOREGROUND);
-    }
-
-    @Override
-    public void close() {
-        queue.close();
-        tracked.close();
     }
 }

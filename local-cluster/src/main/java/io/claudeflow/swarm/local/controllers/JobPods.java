@@ -20,7 +20,7 @@ final class JobPods {
     /** Orders pods by their progress; those with the least are deleted first. */
     static final Comparator<Pod> LEAST_FIRST = Comparator
             .comparing((Pod pod) -> pod.getSpec().getNodeName() != null)
-            .thenComparing(pod -> "Running".equals(phase(pod)))
+            .thenComparing(pod -> "Running".equals(PodTemplates.phase(pod)))
             .thenComparing(PodTemplates::ready)
             .thenComparing(pod -> pod.getMetadata().getCreationTimestamp(),
                     Comparator.nullsLast(Comparator.reverseOrder()));
@@ -36,7 +36,7 @@ final class JobPods {
      * kube-controller-manager decides by the pod's state at the moment of its check, which would be random here.
      */
     static boolean succeeded(Job job, Pod pod) {
-        return "Succeeded".equals(phase(pod)) && (replacedWhenEnded(job) || !cutShort(pod));
+        return "Succeeded".equals(PodTemplates.phase(pod)) && (replacedWhenEnded(job) || !cutShort(pod));
     }
 
     /**
@@ -118,9 +118,5 @@ final class JobPods {
                 ? Stream.empty()
                 : Stream.concat(pod.getStatus().getInitContainerStatuses().stream(),
                         pod.getStatus().getContainerStatuses().stream());
-    }
-
-    private static @Nullable String phase(Pod pod) {
-        return pod.getStatus() == null ? null : pod.getStatus().getPhase();
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * Watches the metadata of all objects of all kinds, including custom resources. Repeats discovery whenever a CustomResourceDefinition is
  * added or deleted.
  */
-final class KindWatcher implements Controller {
+final class KindWatcher implements AutoCloseable {
     /** Events are numerous and short-lived, and own nothing; Kubernetes' own garbage collector ignores them too. */
     private static final Set<String> IGNORED = Set.of("events.", "events.events.k8s.io");
 
@@ -33,7 +33,6 @@ final class KindWatcher implements Controller {
         this.discovery = discovery;
         this.handler = handler;
         this.queue = new WorkQueue<>("kinds", 1, _ -> reconcile());
-
     }
 
     void start() {

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Deletes all objects in a namespace that is being deleted, and finalizes the namespace when it is empty. What delays it (finalizers of
  * others, pods in their grace period) is reported in the namespace's condition NamespaceContentRemaining.
  */
-final class NamespaceController implements Controller {
+final class NamespaceController {
     private static final String FINALIZER = "kubernetes";
     private static final Duration FIRST_LOOK = Duration.ofMillis(50);
     private static final Duration LAST_LOOK = Duration.ofSeconds(2);
@@ -41,10 +41,10 @@ final class NamespaceController implements Controller {
         }
     }
 
-    NamespaceController(KubernetesClient client, Informers informers, ServedKinds discovery) {
+    NamespaceController(KubernetesClient client, Informers informers, WorkQueues queues, ServedKinds discovery) {
         this.client = client;
         this.discovery = discovery;
-        this.queue = new WorkQueue<>("namespaces", 4, this::reconcile);
+        this.queue = queues.create("namespaces", 4, this::reconcile);
         informers.onChange(Namespace.class, namespace -> {
             if (namespace.getMetadata().getDeletionTimestamp() != null) {
                 queue.add(namespace.getMetadata().getName());
@@ -112,13 +112,7 @@ final class NamespaceController implements Controller {
     }
 
     private void finish(Namespace namespace) {
-        namespace.getSpec()
-                .setFinalizers(
-                        namespace.getSpec()
-                                .getFinalizers()
-                                .stream()
-                                .filter(finalizer -> !FINALIZER.equals(finalizer))
-                                .toList());
+        namespace.getSpec().getFinalizers().removeIf(FINALIZER::equals);
         var path = "/api/v1/namespaces/" + namespace.getMetadata().getName() + "/finalize";
         ApiWrites.unlessGone(() -> client.raw(path, "PUT", namespace));
     }
@@ -127,9 +121,7 @@ final class NamespaceController implements Controller {
         var parts = new ArrayList<String>();
         remaining.forEach((kind, objects) -> {
             var finalizers = objects.stream()
-                    .flatMap(object -> object.getMetadata().getFinalizers() == null
-                            ? java.util.stream.Stream.empty()
-                            : object.getMetadata().getFinalizers().stream())
+                    .flatMap(object -> object.getFinalizers().stream())
                     .distinct()
                     .sorted()
                     .toList();
@@ -153,10 +145,5 @@ final class NamespaceController implements Controller {
                             .build());
             return current;
         });
-    }
-
-    @Override
-    public void close() {
-        queue.close();
     }
 }

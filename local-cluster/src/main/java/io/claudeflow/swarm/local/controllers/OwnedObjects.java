@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,10 +53,10 @@ final class OwnedObjects {
     }
 
     /** Updates the object with its resource version; throws on a conflict, and the caller retries. */
-    private void edit(Item item, Edit edit) {
+    private void edit(Item item, Predicate<GenericKubernetesResource> edit) {
         var resource = resource(item.kind(), item.namespace(), item.name());
         var object = resource.get();
-        if (object == null || !object.getMetadata().getUid().equals(item.uid()) || !edit.apply(object)) {
+        if (object == null || !object.getMetadata().getUid().equals(item.uid()) || !edit.test(object)) {
             return;
         }
         ApiWrites.unlessGone(() -> client.raw(item.kind().path(item.namespace(), item.name()), "PUT", object));
@@ -64,10 +65,5 @@ final class OwnedObjects {
     private Resource<GenericKubernetesResource> resource(ResourceKind kind, String namespace, String name) {
         var all = client.genericKubernetesResources(kind.context());
         return kind.namespaced() ? all.inNamespace(namespace).withName(name) : all.withName(name);
-    }
-
-    @FunctionalInterface
-    private interface Edit {
-        boolean apply(GenericKubernetesResource object);
     }
 }

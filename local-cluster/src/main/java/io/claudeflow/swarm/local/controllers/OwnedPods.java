@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.local.controllers;
 
-import io.claudeflow.swarm.local.events.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Reads, creates and deletes the pods of a controller's object. Reads from the API server, because an informer's cache may not contain a
@@ -50,14 +50,9 @@ final class OwnedPods {
     /** Deletes the pod with its own grace period, if it still has that UID. */
     void delete(HasMetadata owner, Pod pod) {
         var meta = pod.getMetadata();
-        try {
-            client.raw("/api/v1/namespaces/" + meta.getNamespace() + "/pods/" + meta.getName(), "DELETE",
-                    Map.of("apiVersion", "v1", "kind", "DeleteOptions", "preconditions", Map.of("uid", meta.getUid())));
+        var path = "/api/v1/namespaces/" + meta.getNamespace() + "/pods/" + meta.getName();
+        if (ApiWrites.delete(client, path, meta.getUid(), DeletionPropagation.BACKGROUND)) {
             events.normal(owner, "SuccessfulDelete", "Deleted pod: " + meta.getName());
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != 404 && e.getCode() != 409) {
-                throw e;
-            }
         }
     }
 }

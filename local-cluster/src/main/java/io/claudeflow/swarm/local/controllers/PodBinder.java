@@ -1,13 +1,12 @@
 package io.claudeflow.swarm.local.controllers;
 
-import io.claudeflow.swarm.local.events.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.BindingBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,19 +18,19 @@ import java.util.Objects;
  * Replaces the scheduler: binds each pod to the only node at once. A pod that cannot run there ({@link NodeFit}) gets the condition
  * PodScheduled=False, and is checked again when the node or the pod changes.
  */
-final class PodBinder implements Controller {
+final class PodBinder {
     private final KubernetesClient client;
     private final EventRecorder events;
     private final SharedIndexInformer<Node> nodes;
     private final SharedIndexInformer<Pod> pods;
     private final WorkQueue<NamespacedName> queue;
 
-    PodBinder(KubernetesClient client, Informers informers, EventRecorder events) {
+    PodBinder(KubernetesClient client, Informers informers, WorkQueues queues, EventRecorder events) {
         this.client = client;
         this.events = events;
         this.nodes = informers.of(Node.class);
         this.pods = informers.of(Pod.class);
-        this.queue = new WorkQueue<>("binder", 8, this::reconcile);
+        this.queue = queues.create("binder", 8, this::reconcile);
         informers.onChange(Pod.class, this::consider);
         informers.onChange(Node.class, _ -> pods.getStore().list().forEach(this::consider));
     }
@@ -82,17 +81,11 @@ final class PodBinder implements Controller {
                 .withName(node)
                 .endTarget()
                 .build();
-        try {
-            client.raw("/api/v1/namespaces/" + meta.getNamespace() + "/pods/" + meta.getName() + "/binding", "POST",
-                    binding);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == 404 || e.getCode() == 409) {
-                return;
-            }
-            throw e;
+        var path = "/api/v1/namespaces/" + meta.getNamespace() + "/pods/" + meta.getName() + "/binding";
+        if (ApiWrites.unlessReplaced(() -> client.raw(path, "POST", binding))) {
+            events.normal(pod, "Scheduled",
+                    "Successfully assigned " + meta.getNamespace() + "/" + meta.getName() + " to " + node);
         }
-        events.normal(pod, "Scheduled",
-                "Successfully assigned " + meta.getNamespace() + "/" + meta.getName() + " to " + node);
     }
 
     private void refuse(Pod pod, List<String> reasons) {
@@ -117,10 +110,5 @@ final class PodBinder implements Controller {
             return current;
         });
         events.warning(pod, "FailedScheduling", message);
-    }
-
-    @Override
-    public void close() {
-        queue.close();
     }
 }

@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -60,17 +59,15 @@ final class PodTemplates {
 
     /** A pod from that template, with the owner as its controller. */
     static Pod pod(PodTemplateSpec template, HasMetadata owner, String name) {
-        Map<String, String> labels = new HashMap<>(orEmpty(template.getMetadata().getLabels()));
-        Map<String, String> annotations = new HashMap<>(orEmpty(template.getMetadata().getAnnotations()));
         return new PodBuilder().withNewMetadata()
                 .withName(name)
                 .withNamespace(owner.getMetadata().getNamespace())
-                .withLabels(labels)
-                .withAnnotations(annotations)
+                .withLabels(template.getMetadata().getLabels())
+                .withAnnotations(template.getMetadata().getAnnotations())
                 .withFinalizers(template.getMetadata().getFinalizers())
                 .withOwnerReferences(controllerReference(owner))
                 .endMetadata()
-                .withSpec(new PodBuilder().withSpec(template.getSpec()).build().getSpec())
+                .withSpec(template.getSpec())
                 .build();
     }
 
@@ -94,10 +91,7 @@ final class PodTemplates {
     }
 
     static boolean controlledBy(HasMetadata object, HasMetadata owner) {
-        List<OwnerReference> owners = object.getMetadata().getOwnerReferences();
-        return owners != null && owners.stream()
-                .anyMatch(reference -> Boolean.TRUE.equals(reference.getController())
-                        && reference.getUid().equals(owner.getMetadata().getUid()));
+        return object.getOwnerReferenceFor(owner).map(OwnerReference::getController).orElse(false);
     }
 
     static boolean ready(Pod pod) {
@@ -113,8 +107,12 @@ final class PodTemplates {
     }
 
     static boolean ended(Pod pod) {
-        var phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
+        var phase = phase(pod);
         return "Succeeded".equals(phase) || "Failed".equals(phase);
+    }
+
+    static @Nullable String phase(Pod pod) {
+        return pod.getStatus() == null ? null : pod.getStatus().getPhase();
     }
 
     static <V> Map<String, V> orEmpty(@Nullable Map<String, V> map) {

@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.controllers;
 
-import io.claudeflow.swarm.local.events.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -13,15 +13,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reconciles ReplicaSets. Surplus pods are deleted in this order: those that are not ready, then the youngest. */
-final class ReplicaSetController implements Controller {
+final class ReplicaSetController {
     private final KubernetesClient client;
     private final OwnedPods pods;
     private final WorkQueue<NamespacedName> queue;
 
-    ReplicaSetController(KubernetesClient client, Informers informers, EventRecorder events) {
+    ReplicaSetController(KubernetesClient client, Informers informers, WorkQueues queues, EventRecorder events) {
         this.client = client;
         this.pods = new OwnedPods(client, events);
-        this.queue = new WorkQueue<>("replica-sets", 8, this::reconcile);
+        this.queue = queues.create("replica-sets", 8, this::reconcile);
         informers.onChange(ReplicaSet.class, set -> queue.add(NamespacedName.of(set)));
         informers.onChange(Pod.class, PodTemplates::standing,
                 pod -> Owners.controller(pod, "ReplicaSet").ifPresent(queue::add));
@@ -78,10 +78,5 @@ final class ReplicaSetController implements Controller {
 
     static int number(@Nullable Integer value) {
         return value == null ? 0 : value;
-    }
-
-    @Override
-    public void close() {
-        queue.close();
     }
 }

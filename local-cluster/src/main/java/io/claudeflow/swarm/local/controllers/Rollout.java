@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -91,14 +92,11 @@ final class Rollout {
     }
 
     private static int amount(@Nullable IntOrString value, int replicas, boolean up) {
-        if (value == null) {
-            double quarter = replicas * 0.25;
-            return (int) (up ? Math.ceil(quarter) : Math.floor(quarter));
+        var amount = Objects.requireNonNullElse(value, new IntOrString("25%"));
+        if (amount.getIntVal() != null) {
+            return amount.getIntVal();
         }
-        if (value.getIntVal() != null) {
-            return value.getIntVal();
-        }
-        double share = replicas * Double.parseDouble(value.getStrVal().replace("%", "")) / 100;
+        double share = replicas * Double.parseDouble(amount.getStrVal().replace("%", "")) / 100;
         return (int) (up ? Math.ceil(share) : Math.floor(share));
     }
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * Creates, in each namespace, the ServiceAccount {@code default} and the ConfigMap {@code kube-root-ca.crt} with the API server's CA
  * certificate. The API server admits no pod without them.
  */
-final class ServiceAccountController implements Controller {
+final class ServiceAccountController {
     private static final String ACCOUNT = "default";
     private static final String ROOT_CA = "kube-root-ca.crt";
     private static final String FILE = "ca.crt";
@@ -25,10 +25,10 @@ final class ServiceAccountController implements Controller {
     private final WorkQueue<String> queue;
 
     /** @param authority the API server's CA certificate in PEM */
-    ServiceAccountController(KubernetesClient client, Informers informers, String authority) {
+    ServiceAccountController(KubernetesClient client, Informers informers, WorkQueues queues, String authority) {
         this.client = client;
         this.authority = authority;
-        this.queue = new WorkQueue<>("service-accounts", 4, this::reconcile);
+        this.queue = queues.create("service-accounts", 4, this::reconcile);
         informers.onChange(Namespace.class, namespace -> queue.add(namespace.getMetadata().getName()));
         informers.onChange(ServiceAccount.class, named(ACCOUNT));
         informers.onChange(ConfigMap.class, named(ROOT_CA));
@@ -62,10 +62,5 @@ final class ServiceAccountController implements Controller {
             present.setData(wanted);
             client.configMaps().inNamespace(name).resource(present).update();
         }
-    }
-
-    @Override
-    public void close() {
-        queue.close();
     }
 }

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -61,7 +60,7 @@ final class SetClaims {
 
     /** Replaces the pod's volumes that have the names of claim templates by the ordinal's claims. */
     void mount(StatefulSet set, int ordinal, Pod pod) {
-        List<Volume> volumes = new ArrayList<>(pod.getSpec().getVolumes());
+        var volumes = pod.getSpec().getVolumes();
         for (var template : set.getSpec().getVolumeClaimTemplates()) {
             var volume = template.getMetadata().getName();
             volumes.removeIf(old -> volume.equals(old.getName()));
@@ -69,7 +68,6 @@ final class SetClaims {
                     .withNewPersistentVolumeClaim(name(set, template, ordinal), false)
                     .build());
         }
-        pod.getSpec().setVolumes(volumes);
     }
 
     /** Adds or removes the existing claims' owner reference to the set, according to its retention policy. */
@@ -98,7 +96,7 @@ final class SetClaims {
     }
 
     private void own(PersistentVolumeClaim claim, StatefulSet set) {
-        var owners = new ArrayList<OwnerReference>(claim.getMetadata().getOwnerReferences());
+        var owners = claim.getMetadata().getOwnerReferences();
         boolean owned = owned(claim, set);
         if (owned == deletedWithSet(set)) {
             return;
@@ -108,7 +106,6 @@ final class SetClaims {
         } else {
             owners.add(PodTemplates.reference(set));
         }
-        claim.getMetadata().setOwnerReferences(owners);
         client.persistentVolumeClaims().resource(claim).update();
     }
 

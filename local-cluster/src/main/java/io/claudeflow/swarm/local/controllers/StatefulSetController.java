@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.controllers;
 
-import io.claudeflow.swarm.local.events.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -8,11 +8,9 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reconciles StatefulSets: pods {@code <set>-<n>} with one claim per claim template. With OrderedReady, each pod starts when the previous
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * pods one at a time, from the highest ordinal. Revisions are template hashes; there are no ControllerRevisions, so {@code kubectl rollout
  * undo} does not work.
  */
-final class StatefulSetController implements Controller {
+final class StatefulSetController {
     static final String REVISION_LABEL = "controller-revision-hash";
 
     private final KubernetesClient client;
@@ -28,11 +26,11 @@ final class StatefulSetController implements Controller {
     private final SetClaims claims;
     private final WorkQueue<NamespacedName> queue;
 
-    StatefulSetController(KubernetesClient client, Informers informers, EventRecorder events) {
+    StatefulSetController(KubernetesClient client, Informers informers, WorkQueues queues, EventRecorder events) {
         this.client = client;
         this.pods = new OwnedPods(client, events);
         this.claims = new SetClaims(client, informers.of(PersistentVolumeClaim.class).getStore());
-        this.queue = new WorkQueue<>("stateful-sets", 8, this::reconcile);
+        this.queue = queues.create("stateful-sets", 8, this::reconcile);
         informers.onChange(StatefulSet.class, set -> queue.add(NamespacedName.of(set)));
         informers.onChange(Pod.class, PodTemplates::standing,
                 pod -> Owners.controller(pod, "StatefulSet").ifPresent(queue::add));
@@ -133,11 +131,10 @@ final class StatefulSetController implements Controller {
         var name = set.getMetadata().getName() + "-" + ordinal;
         claims.ensure(set, ordinal);
         var pod = PodTemplates.pod(set.getSpec().getTemplate(), set, name);
-        var labels = new HashMap<>(pod.getMetadata().getLabels());
+        var labels = pod.getMetadata().getLabels();
         labels.put(REVISION_LABEL, revision);
         labels.put("statefulset.kubernetes.io/pod-name", name);
         labels.put("apps.kubernetes.io/pod-index", Integer.toString(ordinal));
-        pod.getMetadata().setLabels(labels);
         pod.getSpec().setHostname(name);
         pod.getSpec().setSubdomain(set.getSpec().getServiceName());
         claims.mount(set, ordinal, pod);
@@ -162,8 +159,8 @@ final class StatefulSetController implements Controller {
         var status = new StatefulSetStatusBuilder().withReplicas(replicas)
                 .withReadyReplicas(ready == 0 ? null : ready)
                 .withAvailableReplicas(ready)
-                .withCurrentReplicas(complete ? Integer.valueOf(updated) : nonZero(replicas - updated))
-                .withUpdatedReplicas(nonZero(updated))
+                .withCurrentReplicas(complete ? Integer.valueOf(updated) : DeploymentReport.nullable(replicas - updated))
+                .withUpdatedReplicas(DeploymentReport.nullable(updated))
                 .withCurrentRevision(current)
                 .withUpdateRevision(revision)
                 .withCollisionCount(0)
@@ -173,10 +170,6 @@ final class StatefulSetController implements Controller {
             set.setStatus(status);
             client.apps().statefulSets().resource(set).updateStatus();
         }
-    }
-
-    private static @Nullable Integer nonZero(int value) {
-        return value <= 0 ? null : value;
     }
 
     private static Optional<Integer> ordinal(StatefulSet set, Pod pod) {
@@ -198,10 +191,5 @@ final class StatefulSetController implements Controller {
 
     static int replicas(StatefulSet set) {
         return set.getSpec().getReplicas() == null ? 1 : set.getSpec().getReplicas();
-    }
-
-    @Override
-    public void close() {
-        queue.close();
     }
 }

@@ -10,15 +10,15 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.Optional;
 
 /** Removes the tracking finalizer from pods of Jobs: when their Job has counted them, or when their Job does not exist any more. */
-final class TrackedPods implements AutoCloseable {
+final class TrackedPods {
     private final KubernetesClient client;
     private final SharedIndexInformer<Pod> pods;
     private final WorkQueue<NamespacedName> orphans;
 
-    TrackedPods(KubernetesClient client, Informers informers) {
+    TrackedPods(KubernetesClient client, Informers informers, WorkQueues queues) {
         this.client = client;
         this.pods = informers.of(Pod.class);
-        this.orphans = new WorkQueue<>("job-orphans", 2, this::reconcile);
+        this.orphans = queues.create("job-orphans", 2, this::reconcile);
         informers.onChange(Pod.class, pod -> {
             if (JobPods.tracked(pod)
                     && (job(pod).isEmpty() || pod.getMetadata().getDeletionTimestamp() != null)) {
@@ -74,10 +74,5 @@ final class TrackedPods implements AutoCloseable {
                 .stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()) && "Job".equals(owner.getKind()))
                 .findFirst();
-    }
-
-    @Override
-    public void close() {
-        orphans.close();
     }
 }

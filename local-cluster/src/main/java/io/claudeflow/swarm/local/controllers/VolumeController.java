@@ -1,7 +1,9 @@
 package io.claudeflow.swarm.local.controllers;
 
-import io.claudeflow.swarm.local.events.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
+import io.claudeflow.swarm.local.files.Folders;
 import io.claudeflow.swarm.local.watch.Informers;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -12,8 +14,6 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Binds each PersistentVolumeClaim to a volume that is a local directory, whatever its storage class, size and access mode, and deletes the
  * directory with the claim. Handles the finalizers {@code pvc-protection} and {@code pv-protection}.
  */
-final class VolumeController implements Controller {
+final class VolumeController {
     private static final String CLAIM_PROTECTION = "kubernetes.io/pvc-protection";
     private static final String VOLUME_PROTECTION = "kubernetes.io/pv-protection";
     private static final String PROVISIONER = "swarm.claudeflow.io/local-directory";
@@ -35,13 +35,14 @@ final class VolumeController implements Controller {
     private final WorkQueue<String> volumes;
 
     /** @param directory the folder for the volumes' directories */
-    VolumeController(KubernetesClient client, Informers informers, EventRecorder events, Path directory) {
+    VolumeController(KubernetesClient client, Informers informers, WorkQueues queues, EventRecorder events,
+            Path directory) {
         this.client = client;
         this.events = events;
         this.directory = directory.toAbsolutePath();
         this.claimCache = informers.of(PersistentVolumeClaim.class);
-        this.claims = new WorkQueue<>("claims", 8, this::claim);
-        this.volumes = new WorkQueue<>("volumes", 8, this::volume);
+        this.claims = queues.create("claims", 8, this::claim);
+        this.volumes = queues.create("volumes", 8, this::volume);
         informers.onChange(PersistentVolumeClaim.class, claim -> {
             claims.add(NamespacedName.of(claim));
             var name = claim.getSpec().getVolumeName();
@@ -180,16 +181,14 @@ final class VolumeController implements Controller {
         phase(volume, bound ? "Bound" : reference == null ? "Available" : "Released");
         if (reference != null && !bound && ours(volume)
                 && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())) {
-            remove(directory.resolve(name));
-            client.raw("/api/v1/persistentvolumes/" + name, "DELETE",
-                    Map.of("apiVersion", "v1", "kind", "DeleteOptions", "preconditions",
-                            Map.of("uid", volume.getMetadata().getUid())));
+            Folders.delete(directory.resolve(name));
+            ApiWrites.delete(client, "/api/v1/persistentvolumes/" + name, volume.getMetadata().getUid(),
+                    DeletionPropagation.BACKGROUND);
         }
     }
 
     private static boolean ours(PersistentVolume volume) {
-        var annotations = volume.getMetadata().getAnnotations();
-        return annotations != null && PROVISIONER.equals(annotations.get(PROVISIONED_BY));
+        return PROVISIONER.equals(PodTemplates.orEmpty(volume.getMetadata().getAnnotations()).get(PROVISIONED_BY));
     }
 
     private void phase(PersistentVolume volume, String phase) {
@@ -199,22 +198,5 @@ final class VolumeController implements Controller {
                 return current;
             });
         }
-    }
-
-    private static void remove(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (var tree = Files.walk(folder)) {
-            for (var path : tree.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
-    }
-
-    @Override
-    public void close() {
-        claims.close();
-        volumes.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
+import io.claudeflow.swarm.local.files.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -37,7 +36,4 @@ interface ContainerRuntime {
      * @throws io.claudeflow.swarm.kit.error.SwarmException when it cannot be started
      */
     RunningContainer start(Start start, Consumer<Exit> onExit);
-
-    /** Releases the runtime's own resources, after all containers have ended. */
-    void close(Duration deadline);
 }

@@ -219,7 +219,7 @@ final class ContainerSlot {
 
     /** Starts the next instance, or reports in its state why it cannot be started. Returns when to retry, or null. */
     @Nullable
-    Instant start(PodVolumes volumes, DownwardApi downward, Prober.Listener probes) {
+    Instant start(PodVolumes volumes, DownwardApi downward) {
         if (state instanceof Terminated ended) {
             last = ended;
             again = true;
@@ -262,8 +262,7 @@ final class ContainerSlot {
                     .map(text -> image instanceof Image.Program ? node.addresses().resolve(pod, text) : text)
                     .toList();
             var named = image.namedBy(arguments).orElse(null);
-            begin(named == null ? image : named, named == null ? arguments : List.of(), environment, root, downward,
-                    probes);
+            begin(named == null ? image : named, named == null ? arguments : List.of(), environment, root, downward);
             node.events().normal(downward.pod(), field(), "Started", "Started container " + name());
             return null;
         } catch (MissingDependency | IOException e) {
@@ -275,7 +274,7 @@ final class ContainerSlot {
     }
 
     private void begin(Image image, List<String> arguments, Map<String, String> environment, Path root,
-            DownwardApi downward, Prober.Listener probes) throws IOException {
+            DownwardApi downward) throws IOException {
         if (again) {
             int next = restarts + 1;
             restarts = next;
@@ -298,7 +297,7 @@ final class ContainerSlot {
         commandEnvironment = new CommandEnvironment(environment, root, pod.namespace(), node.hosts().file());
         state = new Running(Instant.now());
         complaint = "";
-        prober = Prober.start(spec, downward.podIp(), instance, new Told(probes));
+        prober = Prober.start(spec, downward.podIp(), instance, new ProbeResults(downward.pod()));
     }
 
     private void complain(Pod latest, String reason, String message) {
@@ -324,35 +323,39 @@ final class ContainerSlot {
         return "spec.containers{" + name() + "}";
     }
 
-    /** Stores the results of probes here, and forwards them. */
-    private final class Told implements Prober.Listener {
-        private final Prober.Listener next;
+    /** Stores the results of probes, records failures as Events, and wakes the pod's worker. Called on the prober's threads. */
+    private final class ProbeResults implements Prober.Listener {
+        private final Pod about;
 
-        Told(Prober.Listener next) {
-            this.next = next;
+        ProbeResults(Pod about) {
+            this.about = about;
         }
 
         @Override
         public void started() {
             started = true;
-            next.started();
+            wake.run();
         }
 
         @Override
         public void ready(boolean serves, String reason) {
             ready = serves;
-            next.ready(serves, reason);
+            if (!serves) {
+                failed(reason);
+            }
+            wake.run();
         }
 
         @Override
         public void unhealthy(String reason) {
             unhealthy = reason;
-            next.unhealthy(reason);
+            failed(reason);
+            wake.run();
         }
 
         @Override
         public void failed(String reason) {
-            next.failed(reason);
+            node.events().warning(about, field(), "Unhealthy", reason);
         }
     }
 }

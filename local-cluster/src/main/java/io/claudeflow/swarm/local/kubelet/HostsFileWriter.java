@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
+import io.claudeflow.swarm.local.files.Folders;
 import io.claudeflow.swarm.local.kubelet.HostsFile.Host;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;

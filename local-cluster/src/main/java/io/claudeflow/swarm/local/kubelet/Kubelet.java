@@ -3,10 +3,11 @@ package io.claudeflow.swarm.local.kubelet;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.kit.kube.KubernetesClients;
 import io.claudeflow.swarm.kit.names.HostsFileResolverProvider;
 import io.claudeflow.swarm.kit.process.ProcessRecord;
-import io.claudeflow.swarm.local.events.EventRecorder;
+import io.claudeflow.swarm.local.files.Folders;
 import io.claudeflow.swarm.local.watch.Informers;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -88,7 +89,7 @@ public final class Kubelet {
                     client.pods().inAnyNamespace().withField("spec.nodeName", config.nodeName()).runnableInformer(0));
             var services = informers.of(Service.class);
             var hosts = new HostsFileWriter(hostsFile, services.getStore(), pods.getStore(), addresses);
-            var events = new EventRecorder(client, "kubelet", config.nodeName());
+            var events = EventRecorder.onNode(client, "kubelet", config.nodeName());
             var api = URI.create(client.getMasterUrl().toString());
             if (config.isolation() == Isolation.THREAD) {
                 System.setProperty(HostsFileResolverProvider.PROPERTY, hostsFile.toString());
@@ -182,7 +183,6 @@ public final class Kubelet {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        node.runtime().close(deadline);
         registration.close();
         hosts.close();
         server.close();

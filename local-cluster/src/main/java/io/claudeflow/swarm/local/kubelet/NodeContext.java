@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
-import io.claudeflow.swarm.local.events.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;

@@ -12,14 +12,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The containers of one pod: runs init containers one after the other, then all others at once. Confined to the pod's worker. */
 final class PodContainers {
     private final NodeContext node;
     private final PodVolumes volumes;
-    private final Function<String, Prober.Listener> probes;
     private final List<ContainerSlot> init;
     private final List<ContainerSlot> main;
 
@@ -28,13 +26,10 @@ final class PodContainers {
      *
      * @param folder the parent of the containers' folders
      * @param wake   called on any thread when a container's state has changed
-     * @param probes returns the listener for the probes of a container
      */
-    PodContainers(NodeContext node, Pod pod, Path folder, PodVolumes volumes, Runnable wake,
-            Function<String, Prober.Listener> probes) {
+    PodContainers(NodeContext node, Pod pod, Path folder, PodVolumes volumes, Runnable wake) {
         this.node = node;
         this.volumes = volumes;
-        this.probes = probes;
         var spec = pod.getSpec();
         var status = pod.getStatus();
         var name = PodName.of(pod);
@@ -130,7 +125,7 @@ final class PodContainers {
             slot.waitForBackOff(latest);
             return startAt;
         }
-        return slot.start(volumes, downward, probes.apply(slot.name()));
+        return slot.start(volumes, downward);
     }
 
     private static boolean restarts(Pod latest, Terminated ended, ContainerSlot slot, boolean initial) {

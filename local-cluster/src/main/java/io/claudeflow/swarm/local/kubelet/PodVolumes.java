@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.local.kubelet;
 
+import io.claudeflow.swarm.local.files.Folders;
 import io.claudeflow.swarm.local.kubelet.Projection.TokenSource;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.app.AlignedTimers;
 import io.claudeflow.swarm.kit.config.Environment;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.ProcessRecord;
+import io.claudeflow.swarm.local.files.Folders;
 import io.claudeflow.swarm.local.kubelet.PodReport.PodView;
 import io.claudeflow.swarm.local.kubelet.stream.CommandEnvironment;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -65,8 +66,7 @@ final class PodWorker {
         this.writer = new PodStatusWriter(node.client(), name, pod.getStatus());
         var began = pod.getStatus().getStartTime();
         this.startTime = began == null ? Instant.now() : Instant.parse(began);
-        this.containers = new PodContainers(node, pod, folder.resolve("containers"), volumes, this::wake,
-                container -> new ProbeResultHandler(node.events(), this::pod, container, this::wake));
+        this.containers = new PodContainers(node, pod, folder.resolve("containers"), volumes, this::wake);
         this.thread = Thread.ofVirtual().name("pod " + name).unstarted(this::run);
     }
 

@@ -124,11 +124,6 @@ final class ProcessRuntime implements ContainerRuntime {
         onExit.accept(Exit.of(code));
     }
 
-    @Override
-    public void close(Duration deadline) {
-        // All processes have ended with their pods.
-    }
-
     private record Running(ProcessGroup process) implements RunningContainer {
         @Override
         public void terminate(Duration grace) {

@@ -94,11 +94,6 @@ final class ThreadRuntime implements ContainerRuntime {
         });
     }
 
-    @Override
-    public void close(Duration deadline) {
-        // Each instance was closed with its last pod.
-    }
-
     /** A verticle as a container. The first reason to end it determines the exit, unless it is killed and does not end. */
     private static final class Deployed implements RunningContainer {
         private final ServiceVerticle verticle;

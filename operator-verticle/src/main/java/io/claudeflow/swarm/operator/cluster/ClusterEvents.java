@@ -2,7 +2,7 @@ package io.claudeflow.swarm.operator.cluster;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterStatus;
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.cluster;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.operator.cluster.resources.AccessObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ManualScaling;
 import io.claudeflow.swarm.operator.cluster.resources.MemoryKeys;
@@ -10,7 +11,6 @@ import io.claudeflow.swarm.operator.cluster.rollout.OutdatedPods;
 import io.claudeflow.swarm.operator.cluster.status.ApplyFailure;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.shared.adapter.kube.DesiredStateCache;
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ServerSideApply;
 import io.claudeflow.swarm.operator.shared.identity.Owner;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.operator.cluster;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.operator.cluster.rollout.OutdatedPods;
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;

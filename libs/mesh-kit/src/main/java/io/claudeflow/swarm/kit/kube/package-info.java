@@ -1,4 +1,4 @@
-/** Clients of the Kubernetes API. */
+/** Clients of the Kubernetes API, and the writer of Events. */
 @NullMarked
 package io.claudeflow.swarm.kit.kube;
 

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.operator.mesh.decision;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.mesh.hivemind.DecisionNews;
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.operator.mesh.job;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.mesh.environment.Labels;
@@ -19,7 +20,6 @@ import io.claudeflow.swarm.operator.mesh.ledger.PodTerminations;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PodDiagnosis;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import io.claudeflow.swarm.operator.shared.identity.Owner;

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.operator.mesh.task;
 
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
+import io.claudeflow.swarm.kit.kube.EventRecorder;
 import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
-import io.claudeflow.swarm.operator.shared.adapter.kube.EventRecorder;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
