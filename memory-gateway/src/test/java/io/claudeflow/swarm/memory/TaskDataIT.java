@@ -107,7 +107,6 @@ class TaskDataIT {
 
         assertEquals(201, put(coder, path, "long", TaskData.TASK_HEADER, "t"));
         assertEquals(200, put(tester, path, "long", TaskData.TASK_HEADER, "u"));
-        assertEquals(200, put(tester, path, "long", "Swarm-Type", "task-result"));
 
         assertEquals(400, put(coder, path, "other", TaskData.TASK_HEADER, "t"));
         assertEquals(400, put(coder, path, "long", TaskData.TASK_HEADER, "t/1"));

@@ -11,7 +11,6 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -24,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Deletes files for the sweep: artifacts with their task, and uploads when nobody needs them. Used on the memory's context. */
 public final class UploadEviction implements FileKind {
-    /** A gateway of release 0.5.0 writes no claim, but it touches an upload's entry. The upload then stays this long. */
-    private static final Duration UNRECORDED_CLAIM = Duration.ofMinutes(1);
-
     private final Artifacts artifacts;
     private final ArtifactEntries entries;
     private final Claims claims;
@@ -67,14 +63,10 @@ public final class UploadEviction implements FileKind {
             if (!name.startsWith(StoredArchive.UPLOAD)) {
                 return artifacts.delete(name);
             }
-            return touchedWithin(task, SpareUploads.CLAIM_LIFETIME)
+            return task.stored().entry().updated().plus(SpareUploads.CLAIM_LIFETIME).isAfter(clock.instant())
                     ? Future.succeededFuture(0L)
                     : delete(name, List.of());
         });
-    }
-
-    private boolean touchedWithin(Listed indexed, Duration time) {
-        return indexed.stored().entry().updated().plus(time).isAfter(clock.instant());
     }
 
     private Future<Long> delete(String name, List<Listed> knownClaims) {
@@ -117,10 +109,7 @@ public final class UploadEviction implements FileKind {
                     return spare.stream().<Candidate>mapMulti((upload, accept) -> {
                         var entry = Objects.requireNonNull(byName.get(upload.name()));
                         var own = claimed.getOrDefault(upload.name(), List.of());
-                        if (own.isEmpty()
-                                ? !touchedWithin(entry, UNRECORDED_CLAIM)
-                                : Claims.areMet(own,
-                                        upload.startsMillisAgo().stream().map(now::minusMillis).toList())) {
+                        if (Claims.areMet(own, upload.startsMillisAgo().stream().map(now::minusMillis).toList())) {
                             accept.accept(
                                     new Candidate(upload.name(), entry.stored().entry().updated(), upload.ended(),
                                             own));

@@ -48,7 +48,7 @@ public final class Uploads {
 
     /** As {@link #find}, and the upload then stays for the task that the holder is about to create. Also fails with Unavailable. */
     public Future<StoredArchive> claim(String name, String holder) {
-        // A gateway of release 0.5.0 goes by the time of the entry that is counted.
+        // Counting renews the time of the upload's entry, which the sweep goes by.
         return claims.add(name, holder, true)
                 .compose(_ -> find(name))
                 .compose(found -> artifacts.count(name, 0).map(found));

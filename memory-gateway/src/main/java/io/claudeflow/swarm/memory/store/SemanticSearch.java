@@ -154,7 +154,7 @@ public final class SemanticSearch {
             });
         }
 
-        /** If close calls cannot be reranked, as by a neural service of an older release, they keep their order. */
+        /** If close calls cannot be reranked, they keep their order. */
         Future<List<Match>> best(String words, int most) {
             var ranked = ranking.ranked();
             var close = Ranking.closeCalls(ranked).stream().map(Ranking.Scored::entry).toList();

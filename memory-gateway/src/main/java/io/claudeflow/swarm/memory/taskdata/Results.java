@@ -37,7 +37,7 @@ import java.util.Set;
  */
 public final class Results implements DataKind {
     public static final String OWNERS = "swarm.owners";
-    /** Stands for the task of an agent of an older release, which does not name it. Such a value stays until it expires. */
+    /** Releases before 0.6.0 have stored values under this task if the agent named none. Such a value stays until it expires. */
     public static final String UNKNOWN_TASK = "-";
 
     /** It counts from the last use, and is enough for a quarterly run that is a week late. */

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.memory.adapter.hazelcast;
 
-import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.ringbuffer.Ringbuffer;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -111,14 +110,10 @@ public final class HazelcastStore implements EntryStore {
         return left.isPositive() ? left.plusMillis(1) : Duration.ofMillis(1);
     }
 
-    /** A member of an older release cannot read the request. */
     @Override
     public Future<MemoryReply.Usage> usage() {
         return grid.ask(entries -> entries.submitToKey(NO_ENTRY, new ReadUsage()), ErrorCode.UNAVAILABLE)
-                .map(bytes -> new MemoryReply.Usage(bytes[0], bytes[1]))
-                .recover(cause -> cause.getCause() instanceof HazelcastSerializationException
-                        ? Future.succeededFuture(MemoryReply.Usage.UNKNOWN)
-                        : Future.failedFuture(cause));
+                .map(bytes -> new MemoryReply.Usage(bytes[0], bytes[1]));
     }
 
     /** Deletes a key that never exists. */

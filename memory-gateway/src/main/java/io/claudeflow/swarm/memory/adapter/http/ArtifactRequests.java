@@ -92,7 +92,7 @@ public final class ArtifactRequests {
         return endpoints;
     }
 
-    /** A person who names no holder may have a command of release 0.5.0, which asks in the same way before it creates a task. */
+    /** A person who names no holder may still be about to create a task, so the upload is claimed for anybody. */
     private Future<StoredArchive> findUpload(RoutingContext routing, Caller caller) {
         var name = run(routing).taskUid();
         var holder = Objects.requireNonNullElse(holder(routing),

@@ -218,7 +218,7 @@ public final class MemoryApi {
 
     private Future<Void> put(EntryRequests entries, HttpServerRequest request, Caller caller, EntryId id) {
         var headers = request.headers();
-        var taskUid = TaskDataRequests.taskUid(caller, id, headers);
+        var taskUid = TaskDataRequests.taskUid(headers);
         if (taskUid != null) {
             return values.read(request, body -> taskData.putResult(caller, taskUid, id, headers, body.getBytes()))
                     .compose(written -> EntryRequests.answer(request, written).end());

@@ -11,7 +11,6 @@ import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.taskdata.ItemTexts;
 import io.claudeflow.swarm.memory.taskdata.Logs;
 import io.claudeflow.swarm.memory.taskdata.Results;
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.claudeflow.swarm.mesh.memory.StoredText;
@@ -58,12 +57,10 @@ public final class TaskDataRequests {
     }
 
     /** The task whose data a PUT stores; null: it writes an ordinary entry. Throws Invalid. */
-    static @Nullable String taskUid(Caller caller, EntryId id, MultiMap headers) {
+    static @Nullable String taskUid(MultiMap headers) {
         var uid = headers.get(TaskData.TASK_HEADER);
         if (uid == null) {
-            boolean olderAgent = caller instanceof Caller.Agent && id.namespace().equals(AgentVariables.RESULTS)
-                    && "task-result".equals(headers.get("Swarm-Type")) && DIGEST.matcher(id.key()).matches();
-            return olderAgent ? Results.UNKNOWN_TASK : null;
+            return null;
         }
         if (!ArtifactRequests.NAME.matcher(uid).matches()) {
             throw new SwarmException(ErrorCode.INVALID,

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.neural.adapter.http;
 
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.QueryParameters;
 import io.claudeflow.swarm.neural.replication.ReplicaCommand;
@@ -14,6 +12,7 @@ import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /** Routes that the primary answers, whichever replica gets the request. */
 public record PrimaryRoutes(Map<String, Endpoint> endpoints, Replicas replicas) {
@@ -40,11 +39,7 @@ public record PrimaryRoutes(Map<String, Endpoint> endpoints, Replicas replicas) 
 
     /** On the primary. */
     public Future<ReplicaReply> answer(ReplicaCommand.Forward command) {
-        var endpoint = endpoints.get(command.route());
-        if (endpoint == null) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE,
-                    "the primary is of an older release; try again after the update");
-        }
+        var endpoint = Objects.requireNonNull(endpoints.get(command.route()), command.route());
         var query = new QueryParameters(MultiMap.caseInsensitiveMultiMap().addAll(command.query()),
                 endpoint.parameters());
         var request = new Endpoint.Request(command.path(), query, MultiMap.caseInsensitiveMultiMap(),
