@@ -2,12 +2,11 @@ package io.claudeflow.swarm.local.kubeapi;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.local.files.Folders;
 import io.claudeflow.swarm.local.pki.CertificateAuthority;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,10 +25,7 @@ record KubeApiCredentials(Path folder, String caPem, String token) {
     /** Loads the credentials, and creates missing ones. */
     static KubeApiCredentials keep(Path folder) {
         try {
-            Files.createDirectories(folder);
-            if (FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-            }
+            Folders.makePrivate(folder);
             var authority = CertificateAuthority.loadOrCreate(folder, "swarm-local-ca");
             authority.loadOrIssue(folder, "etcd", ca -> ca.server("etcd", List.of(LOOPBACK)));
             authority.loadOrIssue(folder, "etcd-client", ca -> ca.client("kube-apiserver-etcd-client", List.of()));

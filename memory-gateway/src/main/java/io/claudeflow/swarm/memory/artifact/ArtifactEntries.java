@@ -76,13 +76,9 @@ final class ArtifactEntries {
     Future<Boolean> delete(EntryId id, Condition condition) {
         return memory.delete(WRITER, id, condition)
                 .map(true)
-                .recover(cause -> has(cause, ErrorCode.NOT_FOUND) || has(cause, MemoryCodes.PRECONDITION_FAILED)
+                .recover(cause -> SwarmException.hasCode(cause, ErrorCode.NOT_FOUND) || SwarmException.hasCode(cause, MemoryCodes.PRECONDITION_FAILED)
                         ? Future.succeededFuture(false)
                         : Future.failedFuture(cause));
-    }
-
-    static boolean has(Throwable cause, ErrorCode code) {
-        return cause instanceof SwarmException known && known.code().equals(code);
     }
 
     static EntryId id(String key) {

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.memory.artifact;
 
+import static io.claudeflow.swarm.kit.error.SwarmException.hasCode;
 import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.WRITER;
-import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.has;
 import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.id;
 import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.segment;
 import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.type;
@@ -128,8 +128,8 @@ public final class Artifacts {
                 .<Void>compose(upload -> upload.filter(found -> type(found).equals(REFUSED)).isPresent()
                         ? discard(run).mapEmpty()
                         : Future.succeededFuture())
-                .recover(cause -> has(cause, MemoryCodes.FULL) || has(cause, MemoryCodes.DISK_FULL)
-                        || has(cause, ErrorCode.TOO_LARGE)
+                .recover(cause -> hasCode(cause, MemoryCodes.FULL) || hasCode(cause, MemoryCodes.DISK_FULL)
+                        || hasCode(cause, ErrorCode.TOO_LARGE)
                                 ? entries.write(UPLOADS + run.name(), REFUSED, _ -> NOTHING)
                                         .transform(_ -> discard(run))
                                         .transform(_ -> Future.failedFuture(cause))
@@ -151,7 +151,7 @@ public final class Artifacts {
         }
         var files = folder;
         return get(run, number).recover(
-                cause -> has(cause, ErrorCode.NOT_FOUND) ? Future.succeededFuture(NOTHING) : Future.failedFuture(cause))
+                cause -> hasCode(cause, ErrorCode.NOT_FOUND) ? Future.succeededFuture(NOTHING) : Future.failedFuture(cause))
                 .compose(before -> {
                     if (content.length > 0 && Arrays.equals(before, content)) {
                         return Future.succeededFuture();
@@ -368,5 +368,4 @@ public final class Artifacts {
             return String.valueOf(Math.max(0, total)).getBytes(StandardCharsets.US_ASCII);
         });
     }
-
 }

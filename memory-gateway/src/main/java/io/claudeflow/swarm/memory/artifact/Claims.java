@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.memory.artifact;
 
-import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.has;
+import static io.claudeflow.swarm.kit.error.SwarmException.hasCode;
 import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.id;
 import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.segment;
 import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.type;
@@ -80,7 +80,7 @@ record Claims(ArtifactEntries entries) {
         var key = DELETIONS + upload + "/" + UUID.randomUUID();
         return entries.mark(key, "", DELETION_LIFETIME)
                 // A memory that takes no entry at all takes no claim either.
-                .recover(cause -> has(cause, MemoryCodes.FULL) ? Future.succeededFuture() : Future.failedFuture(cause))
+                .recover(cause -> hasCode(cause, MemoryCodes.FULL) ? Future.succeededFuture() : Future.failedFuture(cause))
                 .compose(_ -> entries.list(CLAIMS + upload + "/"))
                 .compose(
                         now -> versions(known).containsAll(versions(now)) ? deletion.get() : Future.succeededFuture(0L))

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.memory.artifact;
 
+import static io.claudeflow.swarm.kit.error.SwarmException.hasCode;
 import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.WRITER;
-import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.has;
 
 import io.claudeflow.swarm.memory.entry.Condition;
 import io.claudeflow.swarm.memory.entry.Listed;
@@ -67,7 +67,7 @@ public final class FolderMaintenance {
                     .compose(_ -> entries.write(part.id().key(), Parts.IN_FOLDER + content.length, _ -> new byte[0],
                             Condition.version(found.get().version())));
         })
-                .recover(cause -> has(cause, MemoryCodes.PRECONDITION_FAILED) || has(cause, MemoryCodes.UNREADABLE)
+                .recover(cause -> hasCode(cause, MemoryCodes.PRECONDITION_FAILED) || hasCode(cause, MemoryCodes.UNREADABLE)
                         ? Future.succeededFuture()
                         : Future.failedFuture(cause));
     }

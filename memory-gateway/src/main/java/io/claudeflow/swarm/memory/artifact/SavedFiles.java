@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.memory.artifact;
 
+import static io.claudeflow.swarm.kit.error.SwarmException.hasCode;
 import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.WRITER;
-import static io.claudeflow.swarm.memory.artifact.ArtifactEntries.has;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.memory.entry.Entry;
@@ -43,7 +43,7 @@ public record SavedFiles(@Nullable FolderRoom room) {
                 : room.folder()
                         .get(Parts.name(read))
                         .map(content -> Optional.of(with(entry, String.valueOf(content.length), content)))
-                        .recover(cause -> has(cause, ErrorCode.NOT_FOUND)
+                        .recover(cause -> hasCode(cause, ErrorCode.NOT_FOUND)
                                 ? Future.succeededFuture(Optional.empty())
                                 : Future.failedFuture(cause));
     }

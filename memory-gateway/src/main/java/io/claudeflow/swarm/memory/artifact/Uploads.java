@@ -61,7 +61,7 @@ public final class Uploads {
                         name -> claims.add(name, OPERATOR, false)
                                 .compose(_ -> find(name))
                                 .map(Optional.<String>empty())
-                                .recover(cause -> ArtifactEntries.has(cause, ErrorCode.NOT_FOUND)
+                                .recover(cause -> SwarmException.hasCode(cause, ErrorCode.NOT_FOUND)
                                         ? Future.succeededFuture(Optional.of(name))
                                         : Future.failedFuture(cause)))
                 .map(gone -> gone.stream().flatMap(Optional::stream).toList());
@@ -72,7 +72,7 @@ public final class Uploads {
         return artifacts.put(run(name), number, content)
                 .recover(cause -> holder != null
                         && Stream.of(MemoryCodes.FULL, MemoryCodes.DISK_FULL, ErrorCode.TOO_LARGE)
-                                .anyMatch(code -> ArtifactEntries.has(cause, code))
+                                .anyMatch(code -> SwarmException.hasCode(cause, code))
                                         ? claims.release(holder).transform(_ -> Future.failedFuture(cause))
                                         : Future.failedFuture(cause));
     }

@@ -51,12 +51,10 @@ public final class ServiceAccountTokens {
 
     /** Created on first use, to keep its library out of the start. */
     private TokenSigner signer() {
-        var made = signer;
-        if (made == null) {
-            made = new TokenSigner(key);
-            signer = made;
+        if (signer == null) {
+            signer = new TokenSigner(key);
         }
-        return made;
+        return signer;
     }
 
     public String issuer() {

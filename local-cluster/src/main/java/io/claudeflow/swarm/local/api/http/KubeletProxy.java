@@ -63,32 +63,24 @@ final class KubeletProxy {
 
     /** Created on first use. */
     private HttpClient client() {
-        var made = client;
-        if (made == null) {
-            made = create();
-            client = made;
+        if (client == null) {
+            client = vertx.createHttpClient(new HttpClientOptions().setSsl(true)
+                    .setConnectTimeout(CONNECT_MS)
+                    .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(caPem)))
+                    .setKeyCertOptions(identity.options()));
         }
-        return made;
-    }
-
-    private HttpClient create() {
-        return vertx.createHttpClient(new HttpClientOptions().setSsl(true)
-                .setConnectTimeout(CONNECT_MS)
-                .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(caPem)))
-                .setKeyCertOptions(identity.options()));
+        return client;
     }
 
     private WebSocketClient sockets() {
-        var made = sockets;
-        if (made == null) {
-            made = vertx.createWebSocketClient(new WebSocketClientOptions().setSsl(true)
+        if (sockets == null) {
+            sockets = vertx.createWebSocketClient(new WebSocketClientOptions().setSsl(true)
                     .setConnectTimeout(CONNECT_MS)
                     .setMaxMessageSize(MAX_MESSAGE)
                     .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(caPem)))
                     .setKeyCertOptions(identity.options()));
-            sockets = made;
         }
-        return made;
+        return sockets;
     }
 
     /** The error for a connection request without WebSocket. */

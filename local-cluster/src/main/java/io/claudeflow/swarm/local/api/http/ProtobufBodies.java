@@ -3,7 +3,9 @@ package io.claudeflow.swarm.local.api.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
 import io.claudeflow.swarm.local.api.error.ApiException;
 import io.claudeflow.swarm.local.api.json.KubeJson;
@@ -39,40 +41,23 @@ final class ProtobufBodies {
                     .badRequest("provided data does not appear to be a protobuf message, expected prefix k8s");
         }
         try {
-            return envelope(CodedInputStream.newInstance(body, MAGIC.length, body.length - MAGIC.length));
+            return envelope(UnknownFieldSet.parseFrom(Arrays.copyOfRange(body, MAGIC.length, body.length)));
         } catch (IOException e) {
             throw ApiException.badRequest("the protobuf body cannot be read: " + e.getMessage());
         }
     }
 
-    private ObjectNode envelope(CodedInputStream in) throws IOException {
-        var apiVersion = "";
-        var kind = "";
-        byte[] raw = {};
-        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            switch (WireFormat.getTagFieldNumber(tag)) {
-                case 1 -> {
-                    var type = CodedInputStream.newInstance(in.readByteArray());
-                    for (int t = type.readTag(); t != 0; t = type.readTag()) {
-                        var text = type.readString();
-                        if (WireFormat.getTagFieldNumber(t) == 1) {
-                            apiVersion = text;
-                        } else {
-                            kind = text;
-                        }
-                    }
-                }
-                case 2 -> raw = in.readByteArray();
-                default -> in.skipField(tag);
-            }
-        }
+    private ObjectNode envelope(UnknownFieldSet envelope) throws IOException {
+        var type = UnknownFieldSet.parseFrom(bytes(envelope, 1));
+        var apiVersion = bytes(type, 1).toStringUtf8();
+        var kind = bytes(type, 2).toStringUtf8();
         var definition = schemas.definitionOf(apiVersion, kind);
         if (definition.isEmpty()) {
             throw ApiException.unsupportedMediaType("protobuf of " + apiVersion + " " + kind
                     + " is not read here: send application/json");
         }
         var out = KubeJson.object().put("apiVersion", apiVersion).put("kind", kind);
-        message(definition, schemas.builtIn(definition), raw, out);
+        message(definition, schemas.builtIn(definition), bytes(envelope, 2).toByteArray(), out);
         return out;
     }
 
@@ -128,17 +113,9 @@ final class ProtobufBodies {
     }
 
     private void entry(Schema values, byte[] bytes, ObjectNode map) throws IOException {
-        var in = CodedInputStream.newInstance(bytes);
-        var key = "";
-        JsonNode value = TextNode.valueOf("");
-        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            if (WireFormat.getTagFieldNumber(tag) == 1) {
-                key = in.readString();
-            } else {
-                value = value(values, in.readByteArray());
-            }
-        }
-        map.set(key, value);
+        var entry = UnknownFieldSet.parseFrom(bytes);
+        map.set(bytes(entry, 1).toStringUtf8(),
+                entry.hasField(2) ? value(values, bytes(entry, 2).toByteArray()) : TextNode.valueOf(""));
     }
 
     private JsonNode value(Schema schema, byte[] bytes) throws IOException {
@@ -161,9 +138,8 @@ final class ProtobufBodies {
             case "array" -> {
                 // A named list type (ExtraValue, Verbs), whose items are field 1 of a message.
                 var list = KubeJson.array();
-                var in = CodedInputStream.newInstance(bytes);
-                for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-                    list.add(value(schema.items(), in.readByteArray()));
+                for (var item : UnknownFieldSet.parseFrom(bytes).getField(1).getLengthDelimitedList()) {
+                    list.add(value(schema.items(), item.toByteArray()));
                 }
                 yield list;
             }
@@ -177,38 +153,31 @@ final class ProtobufBodies {
 
     /** The string in field 1 of a message. */
     private static String first(byte[] bytes) throws IOException {
-        var in = CodedInputStream.newInstance(bytes);
-        return in.readTag() == 0 ? "" : in.readString();
+        return bytes(UnknownFieldSet.parseFrom(bytes), 1).toStringUtf8();
     }
 
     private static JsonNode time(byte[] bytes) throws IOException {
-        var in = CodedInputStream.newInstance(bytes);
-        long seconds = 0;
-        long nanos = 0;
-        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            if (WireFormat.getTagFieldNumber(tag) == 1) {
-                seconds = in.readInt64();
-            } else {
-                nanos = in.readInt64();
-            }
-        }
+        var time = UnknownFieldSet.parseFrom(bytes);
         return bytes.length == 0
                 ? KubeJson.MAPPER.nullNode()
-                : TextNode.valueOf(Instant.ofEpochSecond(seconds, nanos).toString());
+                : TextNode.valueOf(Instant.ofEpochSecond(number(time, 1), number(time, 2)).toString());
     }
 
+    /** Field 1 says whether the value is the number in field 2, or the string in field 3. */
     private static JsonNode intOrString(byte[] bytes) throws IOException {
-        var in = CodedInputStream.newInstance(bytes);
-        long kind = 0;
-        long number = 0;
-        var text = "";
-        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            switch (WireFormat.getTagFieldNumber(tag)) {
-                case 1 -> kind = in.readInt64();
-                case 2 -> number = in.readInt64();
-                default -> text = in.readString();
-            }
-        }
-        return kind == 0 ? KubeJson.MAPPER.getNodeFactory().numberNode(number) : TextNode.valueOf(text);
+        var value = UnknownFieldSet.parseFrom(bytes);
+        return number(value, 1) == 0
+                ? KubeJson.MAPPER.getNodeFactory().numberNode(number(value, 2))
+                : TextNode.valueOf(bytes(value, 3).toStringUtf8());
+    }
+
+    private static long number(UnknownFieldSet message, int field) {
+        var values = message.getField(field).getVarintList();
+        return values.isEmpty() ? 0 : values.getLast();
+    }
+
+    private static ByteString bytes(UnknownFieldSet message, int field) {
+        var values = message.getField(field).getLengthDelimitedList();
+        return values.isEmpty() ? ByteString.EMPTY : values.getLast();
     }
 }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.local.api.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.local.api.json.KubeJson;
+import io.claudeflow.swarm.local.api.json.Meta;
 import io.claudeflow.swarm.local.api.resource.ResourceType;
 import io.claudeflow.swarm.local.api.rest.Call;
 import io.claudeflow.swarm.local.api.rest.Listing;
@@ -17,28 +18,20 @@ final class Representations {
     }
 
     ObjectNode one(Call call, Accepted form, ObjectNode object) {
-        return switch (form) {
-            case OBJECTS -> object;
-            case METADATA -> Tables.metadata(object);
-            case TABLE -> {
-                var table = tables.table(call.type(), List.of(object), carried(call), true);
-                KubeJson.child(table, "metadata")
-                        .put("resourceVersion",
-                                KubeJson.string(object, "metadata", "resourceVersion"));
-                yield table;
-            }
-        };
+        return event(call, form, object, true);
     }
 
     /** The object of a watch event; only the first table includes the column definitions. */
     ObjectNode event(Call call, Accepted form, ObjectNode object, boolean first) {
-        if (form != Accepted.TABLE) {
-            return one(call, form, object);
-        }
-        var table = tables.table(call.type(), List.of(object), carried(call), first);
-        KubeJson.child(table, "metadata")
-                .put("resourceVersion", KubeJson.string(object, "metadata", "resourceVersion"));
-        return table;
+        return switch (form) {
+            case OBJECTS -> object;
+            case METADATA -> Tables.metadata(object);
+            case TABLE -> {
+                var table = tables.table(call.type(), List.of(object), carried(call), first);
+                Meta.of(table).put("resourceVersion", Meta.resourceVersion(object));
+                yield table;
+            }
+        };
     }
 
     ObjectNode page(Call call, Accepted form, Listing.Page page) {

@@ -25,7 +25,10 @@ record Request(String method, String path, Map<String, String> query, String con
 
     /** The decoded path, as in Go's HTTP server. */
     static String path(HttpServerRequest http) {
-        var path = Objects.requireNonNullElse(http.path(), "/");
+        return decoded(Objects.requireNonNullElse(http.path(), "/"));
+    }
+
+    static String decoded(String path) {
         try {
             return path.indexOf('%') < 0 ? path : URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {

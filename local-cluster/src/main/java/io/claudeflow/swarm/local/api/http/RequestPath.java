@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.local.api.http;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +26,7 @@ record RequestPath(String group, String version, String namespace, String plural
         var segments = new ArrayDeque<String>();
         for (var segment : path.split("/")) {
             if (!segment.isEmpty()) {
-                segments.add(decoded(segment));
+                segments.add(Request.decoded(segment));
             }
         }
         var root = next(segments);
@@ -53,17 +51,6 @@ record RequestPath(String group, String version, String namespace, String plural
         return plural.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new RequestPath(group, version, namespace, plural, name, subresource));
-    }
-
-    /** A segment with an invalid encoding is used as it is, so that the error message shows it. */
-    private static String decoded(String segment) {
-        try {
-            return segment.indexOf('%') < 0
-                    ? segment
-                    : URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException noEncoding) {
-            return segment;
-        }
     }
 
     private static String next(ArrayDeque<String> segments) {

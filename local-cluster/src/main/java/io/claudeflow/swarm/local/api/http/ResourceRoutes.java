@@ -59,9 +59,7 @@ final class ResourceRoutes {
     }
 
     private Answer review(Call call, Request request) {
-        if (!request.method().equals("POST")) {
-            throw notAllowed();
-        }
+        require("POST", request);
         var review = bodies.object(request.body(), request.contentType());
         review.put("kind", call.type().kind()).put("apiVersion", call.type().apiVersion());
         return document(CREATED, verbs.reviews().answer(call.type().kind(), review, call.user()), call);
@@ -131,14 +129,17 @@ final class ResourceRoutes {
                 default -> throw notAllowed();
             };
             case "scale" -> scale(call, request);
-            case "log" -> only("GET", request, new Answer.Log(call));
+            case "log" -> {
+                require("GET", request);
+                yield new Answer.Log(call);
+            }
             case "exec", "portforward" -> new Answer.Connection(call);
             case "binding" -> posted(call, request, verbs.pods()::bind);
             case "eviction" -> posted(call, request, verbs.pods()::evict);
             case "token" -> posted(call, request,
                     (c, body) -> verbs.tokens().request(c.namespace(), c.name(), body));
             case "finalize" -> {
-                only("PUT", request, new Answer.Text(OK, ""));
+                require("PUT", request);
                 yield document(OK, verbs.namespaces()
                         .finalize(call, bodies.object(request.body(),
                                 request.contentType())),
@@ -163,18 +164,15 @@ final class ResourceRoutes {
         }, call);
     }
 
-    private static Answer only(String method, Request request, Answer answer) {
+    private static void require(String method, Request request) {
         if (!request.method().equals(method)) {
             throw notAllowed();
         }
-        return answer;
     }
 
     private Answer posted(Call call, Request request,
             BiFunction<Call, ObjectNode, ObjectNode> action) {
-        if (!request.method().equals("POST")) {
-            throw notAllowed();
-        }
+        require("POST", request);
         return document(CREATED, action.apply(call, bodies.object(request.body(), request.contentType())), call);
     }
 

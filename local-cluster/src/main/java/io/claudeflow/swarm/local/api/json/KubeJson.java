@@ -90,12 +90,18 @@ public final class KubeJson {
         return a == b || a.equals(BY_VALUE, b);
     }
 
-    /** The string at that path, or empty when there is none. */
-    public static String string(JsonNode node, String... path) {
-        JsonNode at = node;
+    /** The value at that path, or a missing node. */
+    public static JsonNode at(JsonNode node, String... path) {
+        var at = node;
         for (var field : path) {
             at = at.path(field);
         }
+        return at;
+    }
+
+    /** The string at that path, or empty when there is none. */
+    public static String string(JsonNode node, String... path) {
+        var at = at(node, path);
         return at.isTextual() ? at.textValue() : "";
     }
 

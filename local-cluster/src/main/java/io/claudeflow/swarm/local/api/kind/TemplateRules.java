@@ -49,12 +49,9 @@ final class TemplateRules {
 
     /** Returns an error when that field has changed. */
     static List<FieldError> immutable(JsonNode next, JsonNode live, String... path) {
-        for (var field : path) {
-            next = next.path(field);
-            live = live.path(field);
-        }
-        return KubeJson.same(next, live)
+        var value = KubeJson.at(next, path);
+        return KubeJson.same(value, KubeJson.at(live, path))
                 ? List.of()
-                : List.of(FieldError.invalid(String.join(".", path), next, "field is immutable"));
+                : List.of(FieldError.invalid(String.join(".", path), value, "field is immutable"));
     }
 }

@@ -130,21 +130,12 @@ public final class StrategicMergePatch {
 
     private static void removeValues(JsonNode target, JsonNode values) {
         if (target instanceof ArrayNode list) {
-            for (var items = list.elements(); items.hasNext();) {
-                if (contains(values, items.next())) {
-                    items.remove();
-                }
-            }
+            list.removeIf(item -> contains(values, item));
         }
     }
 
     private static boolean contains(JsonNode list, JsonNode value) {
-        for (var item : list) {
-            if (KubeJson.same(item, value)) {
-                return true;
-            }
-        }
-        return false;
+        return indexOf(items(list), "", value) >= 0;
     }
 
     /**
@@ -186,9 +177,7 @@ public final class StrategicMergePatch {
     }
 
     private static List<JsonNode> items(JsonNode list) {
-        var out = new ArrayList<JsonNode>();
-        list.forEach(out::add);
-        return out;
+        return list.valueStream().toList();
     }
 
     private static ObjectNode withoutDirectives(ObjectNode patch) {

@@ -36,8 +36,7 @@ final class Scalars {
         var text = value.textValue();
         int length = text.codePointCount(0, text.length());
         if (source.has("maxLength") && length > source.get("maxLength").asInt()) {
-            errors.add(new FieldError(FieldError.Kind.TOO_LONG, path, "",
-                    "may not be more than " + source.get("maxLength").asInt() + " bytes"));
+            errors.add(FieldError.tooLong(path, source.get("maxLength").asInt()));
         }
         if (source.has("minLength") && length < source.get("minLength").asInt()) {
             errors.add(FieldError.invalid(path, value,

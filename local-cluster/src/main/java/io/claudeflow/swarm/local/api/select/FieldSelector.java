@@ -2,6 +2,7 @@ package io.claudeflow.swarm.local.api.select;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.local.api.error.ApiException;
+import io.claudeflow.swarm.local.api.json.KubeJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -57,12 +58,7 @@ public final class FieldSelector implements Predicate<JsonNode> {
 
     @Override
     public boolean test(JsonNode object) {
-        return terms.stream().allMatch(term -> {
-            var at = object;
-            for (var step : term.field.split("\\.")) {
-                at = at.path(step);
-            }
-            return at.asText("").equals(term.value) == term.equal;
-        });
+        return terms.stream()
+                .allMatch(term -> KubeJson.at(object, term.field.split("\\.")).asText("").equals(term.value) == term.equal);
     }
 }

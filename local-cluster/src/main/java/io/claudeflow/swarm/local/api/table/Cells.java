@@ -28,11 +28,7 @@ final class Cells {
     }
 
     static int numberAt(JsonNode object, String... path) {
-        var at = object;
-        for (var field : path) {
-            at = at.path(field);
-        }
-        return at.asInt(0);
+        return KubeJson.at(object, path).asInt(0);
     }
 
     /** The time since then, in Kubernetes' short form. */

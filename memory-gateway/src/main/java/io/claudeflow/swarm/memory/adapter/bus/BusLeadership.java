@@ -28,20 +28,12 @@ public final class BusLeadership implements LeadershipLedger {
 
     @Override
     public Future<Edition> write(Edition read, Leadership next) {
-        return ask(new HivemindCommand.WriteRegister(REGISTER, read.version(), write(next)));
+        return ask(new HivemindCommand.WriteRegister(REGISTER, read.version(), Json.write(next)));
     }
 
     private Future<Edition> ask(HivemindCommand command) {
         return leader.ask(command, HivemindReply.Register.class)
                 .map(register -> new Edition(read(register.value()), register.version()));
-    }
-
-    private static String write(Leadership leadership) {
-        try {
-            return Json.MAPPER.writeValueAsString(leadership);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a record that is not JSON", e);
-        }
     }
 
     private static Leadership read(String value) {

@@ -1,11 +1,11 @@
 package io.claudeflow.swarm.memory.adapter.codec;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.knowledge.Finding;
 import io.claudeflow.swarm.memory.knowledge.FindingCodec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** A finding as JSON, with the names of its record's components. A later format has to keep these readable. */
@@ -14,11 +14,7 @@ public final class FindingJson implements FindingCodec {
 
     @Override
     public Value write(Finding finding) {
-        try {
-            return new Value(TYPE, Json.MAPPER.writeValueAsBytes(finding));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a finding is not JSON", e);
-        }
+        return new Value(TYPE, Json.write(finding).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

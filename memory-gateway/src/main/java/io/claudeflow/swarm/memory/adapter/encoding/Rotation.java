@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * current. Every entry names its key, so an interrupted rotation can resume; and every write is a compare-and-set, so several gateways can
  * do this at the same time. Runs on its own virtual thread.
  */
-public final class Rotation {
+public final class Rotation extends RepeatedJob {
     private static final Logger LOG = LoggerFactory.getLogger(Rotation.class);
     /** The period for checking which key is current. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -32,7 +32,6 @@ public final class Rotation {
     private final EntryWalk entries;
     private final Keyring keys;
     private final InstantSource clock;
-    private final RepeatedJob job = new RepeatedJob();
     private final AtomicLong outdated = new AtomicLong();
     /** The key that all readable entries use. */
     private volatile String settled = "";
@@ -52,17 +51,13 @@ public final class Rotation {
     }
 
     public Future<Void> start() {
-        job.start("key rotation", () -> {
+        repeat("key rotation", () -> {
             if (store.connected()) {
                 rotate();
             }
             return POLL_INTERVAL;
         });
         return Future.succeededFuture();
-    }
-
-    public Future<Void> stop() {
-        return job.stop();
     }
 
     /** The number of entries that are known to need another key than the current one. Any thread. */

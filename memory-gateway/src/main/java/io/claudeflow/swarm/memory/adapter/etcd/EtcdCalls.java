@@ -239,12 +239,7 @@ final class EtcdCalls {
 
     /** Whether etcd has answered and works normally. */
     private static boolean well(Throwable cause) {
-        return isFull(cause) || cause.getCause() instanceof InvalidStatusException refusal && !failed(refusal);
-    }
-
-    /** Whether etcd has rejected a write because it is full. */
-    static boolean isFull(Throwable cause) {
-        return cause instanceof SwarmException known && known.code().equals(MemoryCodes.FULL);
+        return SwarmException.hasCode(cause, MemoryCodes.FULL) || cause.getCause() instanceof InvalidStatusException refusal && !failed(refusal);
     }
 
     /** Whether etcd has answered with that status. */

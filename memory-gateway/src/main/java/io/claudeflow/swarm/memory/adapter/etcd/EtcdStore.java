@@ -17,6 +17,7 @@ import io.claudeflow.swarm.memory.adapter.etcd.v3.TxnRequest;
 import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Listed;
+import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.entry.Stored;
 import io.claudeflow.swarm.memory.port.Changes;
 import io.claudeflow.swarm.memory.port.EntryStore;
@@ -210,7 +211,7 @@ public final class EtcdStore implements EntryStore {
                 ? changeOnce(steps)
                 : Future.failedFuture(cause));
         for (int run = 0; run < MAINTENANCE_RUNS; run++) {
-            change = change.recover(cause -> EtcdCalls.isFull(cause)
+            change = change.recover(cause -> SwarmException.hasCode(cause, MemoryCodes.FULL)
                     ? tidied().compose(_ -> changeOnce(steps))
                     : Future.failedFuture(cause));
         }
@@ -295,7 +296,7 @@ public final class EtcdStore implements EntryStore {
         if (EtcdCalls.refused(cause, GrpcStatus.NOT_FOUND)) {
             leases.forget();
         }
-        return EtcdCalls.isFull(cause) ? lastThatFitted(writes, cause) : Future.failedFuture(cause);
+        return SwarmException.hasCode(cause, MemoryCodes.FULL) ? lastThatFitted(writes, cause) : Future.failedFuture(cause);
     }
 
     /**

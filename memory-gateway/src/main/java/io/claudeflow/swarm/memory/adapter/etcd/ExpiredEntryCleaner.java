@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Deletes expired entries every minute. etcd's leases alone do not suffice, because all of them start anew whenever etcd restarts or elects
  * another leader. Several gateways can do this at the same time. Runs on its own virtual thread.
  */
-final class ExpiredEntryCleaner {
+final class ExpiredEntryCleaner extends RepeatedJob {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiredEntryCleaner.class);
     private static final Duration PERIOD = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -24,7 +24,6 @@ final class ExpiredEntryCleaner {
 
     private final EntryStore store;
     private final InstantSource clock;
-    private final RepeatedJob job = new RepeatedJob();
 
     ExpiredEntryCleaner(EntryStore store, InstantSource clock) {
         this.store = store;
@@ -34,11 +33,7 @@ final class ExpiredEntryCleaner {
     /** @param context of the store */
     void start(Context context) {
         var walk = new EntryWalk(context, store);
-        job.start("leftovers", () -> collect(walk) ? PERIOD : RETRY);
-    }
-
-    Future<Void> stop() {
-        return job.stop();
+        repeat("leftovers", () -> collect(walk) ? PERIOD : RETRY);
     }
 
     private boolean collect(EntryWalk walk) throws InterruptedException {

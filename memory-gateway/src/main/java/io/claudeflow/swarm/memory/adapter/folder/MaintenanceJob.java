@@ -12,13 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the maintenance of the folder when the gateway starts, and then at growing intervals. */
-public final class MaintenanceJob {
+public final class MaintenanceJob extends RepeatedJob {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceJob.class);
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
     private static final int PAUSE_GROWTH = 4;
 
-    private final RepeatedJob job = new RepeatedJob();
     private final EntryWalk walk;
     private final EntryStore store;
     private final FolderMaintenance maintenance;
@@ -32,12 +31,8 @@ public final class MaintenanceJob {
     }
 
     public Future<Void> start() {
-        job.start("folder-maintenance", this::round);
+        repeat("folder-maintenance", this::round);
         return Future.succeededFuture();
-    }
-
-    public Future<Void> stop() {
-        return job.stop();
     }
 
     private Duration round() throws InterruptedException {

@@ -6,17 +6,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Repeats a job on a virtual thread of its own, until it is stopped. */
-public final class RepeatedJob {
+public abstract class RepeatedJob {
     private final Promise<Void> ended = Promise.promise();
     private @Nullable Thread thread;
 
     /** One run of the job. */
-    public interface Round {
+    protected interface Round {
         /** Returns the pause before the next run. */
         Duration run() throws InterruptedException;
     }
 
-    public void start(String name, Round round) {
+    protected void repeat(String name, Round round) {
         thread = Thread.ofVirtual().name(name).start(() -> {
             try {
                 while (true) {

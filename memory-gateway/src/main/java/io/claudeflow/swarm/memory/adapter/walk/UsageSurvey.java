@@ -10,14 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Counts the stored bytes of each owner every half minute, because other gateways write too, and entries expire. */
-public final class UsageSurvey {
+public final class UsageSurvey extends RepeatedJob {
     private static final Logger LOG = LoggerFactory.getLogger(UsageSurvey.class);
     private static final Duration PERIOD = Duration.ofSeconds(30);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final EntryWalk walk;
     private final Quotas quotas;
-    private final RepeatedJob job = new RepeatedJob();
 
     /** @param context of the store and of the quotas */
     public UsageSurvey(Context context, EntryStore store, Quotas quotas) {
@@ -28,13 +27,9 @@ public final class UsageSurvey {
     /** Starts the survey if there is a quota. */
     public Future<Void> start() {
         if (quotas.wanted()) {
-            job.start("survey", () -> count() ? PERIOD : RETRY);
+            repeat("survey", () -> count() ? PERIOD : RETRY);
         }
         return Future.succeededFuture();
-    }
-
-    public Future<Void> stop() {
-        return job.stop();
     }
 
     private boolean count() throws InterruptedException {

@@ -21,8 +21,6 @@ public enum LedgerEventRouter {
     AGENT_LOAD_CHANGED(Target.ONE_AGENT),
     /** TaskPage with the final state of a task whose SwarmTask is gone: acknowledged at once, because there is no status to write. */
     ORPHAN_ENDED,
-    /** TaskPage saying that the task has left the ledger: {@link TaskStateCache} drops it. */
-    TASK_FORGOTTEN,
     /** Resync: {@link TaskStateCache} is cleared, and tasks that have not ended are submitted again. */
     LEDGER_RESYNCED(Target.TASKS),
     /** Token keys and agents are in the ledger, so commands about single agents and tasks may follow: {@link InitialSyncGate}. */

@@ -35,7 +35,6 @@ public final class TaskStateCache {
             loads = changed(before, running);
         }
         loads.forEach(agent -> listener.heard(LedgerEventRouter.AGENT_LOAD_CHANGED, agent));
-        page.gone().forEach(_ -> listener.heard(LedgerEventRouter.TASK_FORGOTTEN));
         page.tasks().forEach(task -> endOfOrphan(task.taskUid()));
         page.tasks()
                 .stream()

@@ -12,7 +12,6 @@ import io.claudeflow.swarm.operator.shared.reference.TaskBinding;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -70,12 +69,9 @@ public record RestoredStatus(SwarmId swarm, Instant now) {
     /** The earlier conditions at the task's generation, with this swarm and the given facts in place of theirs. */
     private List<Condition> conditions(SwarmTask task, SwarmTaskStatus before, List<ConditionState> facts) {
         long generation = task.getMetadata().getGeneration();
-        var byType = new LinkedHashMap<String, Condition>();
-        before.conditions()
-                .forEach(old -> byType.put(old.getType(), old.edit().withObservedGeneration(generation).build()));
+        var kept = before.conditions().stream().map(old -> old.edit().withObservedGeneration(generation).build()).toList();
         var changed = Stream.concat(Stream.of(ClusterResolution.resolved(swarm.cluster())), facts.stream()).toList();
-        Conditions.of(changed, before.conditions(), generation, now).forEach(next -> byType.put(next.getType(), next));
-        return List.copyOf(byType.values());
+        return Conditions.replace(kept, Conditions.of(changed, before.conditions(), generation, now));
     }
 
     private static SwarmTaskStatus status(SwarmTask task) {

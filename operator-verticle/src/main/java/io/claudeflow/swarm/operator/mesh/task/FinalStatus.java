@@ -4,15 +4,12 @@ import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus.Phase;
 import io.claudeflow.swarm.api.v1alpha1.task.TaskStatusBuilder;
-import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.condition.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Ends or reopens a status whose end the ledger does not decide: that of a template, or of a task with a pull request. Pure. */
 final class FinalStatus {
@@ -21,14 +18,7 @@ final class FinalStatus {
     /** @param reason of the condition Failed, if the phase is Failed */
     static SwarmTaskStatus ended(SwarmTask task, SwarmTaskStatus status, Phase phase, String reason, String message,
             Instant now) {
-        var facts = phase == Phase.COMPLETED
-                ? List.of(ConditionState.yes(ConditionCatalog.COMPLETE, ConditionCatalog.COMPLETED, "It succeeded."),
-                        ConditionState.no(ConditionCatalog.FAILED, ConditionCatalog.COMPLETED, "It succeeded."))
-                : List.of(
-                        ConditionState.no(ConditionCatalog.COMPLETE,
-                                phase == Phase.FAILED ? ConditionCatalog.FAILED : ConditionCatalog.CANCELLED, message),
-                        ConditionState.yes(ConditionCatalog.FAILED,
-                                phase == Phase.FAILED ? reason : ConditionCatalog.CANCELLED, message));
+        var facts = TaskStatus.outcome(phase, reason, message);
         var started = status.startedAt();
         return with(task, status, facts, now).phase(phase)
                 .message(message)
@@ -40,26 +30,13 @@ final class FinalStatus {
     }
 
     static SwarmTaskStatus unfinished(SwarmTask task, SwarmTaskStatus status, Instant now) {
-        return with(task, status,
-                Stream.of(ConditionCatalog.COMPLETE, ConditionCatalog.FAILED)
-                        .map(type -> ConditionState.no(type, ConditionCatalog.RUNNING, "It has not ended."))
-                        .toList(),
-                now)
-                .phase(Phase.RUNNING)
-                .finishedAt(null)
-                .duration(null)
-                .build();
+        return with(task, status, TaskStatus.NOT_ENDED, now).phase(Phase.RUNNING).finishedAt(null).duration(null).build();
     }
 
     private static TaskStatusBuilder with(SwarmTask task, SwarmTaskStatus status, List<ConditionState> facts,
             Instant now) {
-        var byType = new LinkedHashMap<String, Condition>();
-        Stream.concat(status.conditions().stream(),
-                Conditions
-                        .of(facts, task.getStatus() == null ? List.of() : task.getStatus().conditions(),
-                                task.getMetadata().getGeneration(), now)
-                        .stream())
-                .forEach(condition -> byType.put(condition.getType(), condition));
-        return status.toBuilder().conditions(List.copyOf(byType.values()));
+        var written = task.getStatus() == null ? List.<Condition>of() : task.getStatus().conditions();
+        var changed = Conditions.of(facts, written, task.getMetadata().getGeneration(), now);
+        return status.toBuilder().conditions(Conditions.replace(status.conditions(), changed));
     }
 }

@@ -32,6 +32,7 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -40,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes a SwarmTask's status. */
 final class TaskStatus {
+    static final List<ConditionState> NOT_ENDED = List.of(
+            ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.RUNNING, "It has not ended."),
+            ConditionState.no(ConditionCatalog.FAILED, ConditionCatalog.RUNNING, "It has not ended."));
     private static final Duration EXACT = Duration.ofSeconds(10);
     /** Most agents that a status names. */
     private static final int AGENTS = 128;
@@ -120,10 +124,9 @@ final class TaskStatus {
         return status.base(Phase.FAILED)
                 .message(sentence)
                 .finishedAt(time(now))
-                .conditions(status.conditions(List.of(ClusterResolution.resolved(swarm.cluster()),
-                        ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.NOT_AVAILABLE, sentence),
-                        ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.FAILED, sentence),
-                        ConditionState.yes(ConditionCatalog.FAILED, ConditionCatalog.NOT_AVAILABLE, sentence))))
+                .conditions(status.conditions(
+                        List.of(ConditionState.no(ConditionCatalog.ACCEPTED, ConditionCatalog.NOT_AVAILABLE, sentence)),
+                        outcome(Phase.FAILED, ConditionCatalog.NOT_AVAILABLE, sentence)))
                 .build();
     }
 
@@ -136,25 +139,22 @@ final class TaskStatus {
         return status.base(Phase.CANCELLED)
                 .message(sentence)
                 .finishedAt(time(now))
-                .conditions(status.conditions(List.of(ClusterResolution.resolved(swarm.cluster()),
-                        ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.CANCELLED, sentence),
-                        ConditionState.yes(ConditionCatalog.FAILED, ConditionCatalog.CANCELLED, sentence))))
+                .conditions(status.conditions(List.of(), outcome(Phase.CANCELLED, "", sentence)))
                 .build();
     }
 
     private SwarmTaskStatus unknown(Phase phase, ConditionState accepted) {
-        return base(phase).message(accepted.message())
-                .conditions(conditions(List.of(
-                        ClusterResolution.resolved(swarm.cluster()), accepted,
-                        ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.RUNNING, "It has not ended."),
-                        ConditionState.no(ConditionCatalog.FAILED, ConditionCatalog.RUNNING, "It has not ended."))))
-                .build();
+        return base(phase).message(accepted.message()).conditions(conditions(List.of(accepted), NOT_ENDED)).build();
     }
 
     private SwarmTaskStatus known(TaskState state, @Nullable String job, @Nullable ConditionState refused,
             @Nullable TaskPlacement placement) {
         var accepted = accepted(refused);
         var approval = approval(state);
+        var facts = new ArrayList<>(List.of(accepted));
+        decided(state.decision()).ifPresent(facts::add);
+        approval.ifPresent(facts::add);
+        var failure = state.reason() == null ? ConditionCatalog.EXIT_CODE : state.reason();
         var progress = state.phase() == TaskPhase.COMPLETED
                 && state.progressPercent() != null ? Integer.valueOf(100) : state.progressPercent();
         return base(phase(state)).attempts(state.attempts())
@@ -198,12 +198,7 @@ final class TaskStatus {
                         .stream()
                         .map(total -> new DataStatus(total.kind(), total.pieces(), total.bytes()))
                         .toList())
-                .conditions(conditions(Stream
-                        .of(Stream.of(ClusterResolution.resolved(swarm.cluster()), accepted),
-                                decided(state.decision()).stream(),
-                                approval.stream(), Stream.of(complete(state), failed(state)))
-                        .flatMap(some -> some)
-                        .toList()))
+                .conditions(conditions(facts, outcome(phase(state), failure, sentence(state))))
                 .build();
     }
 
@@ -219,8 +214,9 @@ final class TaskStatus {
                 .traceId(task.ledgerUid().replace("-", ""));
     }
 
-    private List<Condition> conditions(List<ConditionState> facts) {
-        return Conditions.of(facts, before.conditions(), task.getMetadata().getGeneration(), now);
+    private List<Condition> conditions(List<ConditionState> facts, List<ConditionState> outcome) {
+        var all = Stream.of(List.of(ClusterResolution.resolved(swarm.cluster())), facts, outcome).flatMap(List::stream);
+        return Conditions.of(all.toList(), before.conditions(), task.getMetadata().getGeneration(), now);
     }
 
     private ConditionState accepted(@Nullable ConditionState refused) {
@@ -276,26 +272,22 @@ final class TaskStatus {
         });
     }
 
-    private static ConditionState complete(TaskState state) {
-        return switch (state.phase()) {
-            case COMPLETED ->
-                ConditionState.yes(ConditionCatalog.COMPLETE, ConditionCatalog.COMPLETED, "It succeeded.");
-            case FAILED -> ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.FAILED, sentence(state));
-            case CANCELLED -> ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.CANCELLED, sentence(state));
-            case PENDING, RUNNING, SUSPENDED ->
-                ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.RUNNING, "It has not ended.");
-        };
-    }
-
-    private static ConditionState failed(TaskState state) {
-        return switch (state.phase()) {
-            case COMPLETED -> ConditionState.no(ConditionCatalog.FAILED, ConditionCatalog.COMPLETED, "It succeeded.");
-            case FAILED -> ConditionState.yes(ConditionCatalog.FAILED,
-                    state.reason() == null ? ConditionCatalog.EXIT_CODE : state.reason(),
-                    sentence(state));
-            case CANCELLED -> ConditionState.yes(ConditionCatalog.FAILED, ConditionCatalog.CANCELLED, sentence(state));
-            case PENDING, RUNNING, SUSPENDED ->
-                ConditionState.no(ConditionCatalog.FAILED, ConditionCatalog.RUNNING, "It has not ended.");
+    /**
+     * The conditions Complete and Failed.
+     *
+     * @param reason of the condition Failed, if the phase is Failed
+     * @param message if the phase is Failed or Cancelled
+     */
+    static List<ConditionState> outcome(Phase phase, String reason, String message) {
+        return switch (phase) {
+            case COMPLETED -> List.of(
+                    ConditionState.yes(ConditionCatalog.COMPLETE, ConditionCatalog.COMPLETED, "It succeeded."),
+                    ConditionState.no(ConditionCatalog.FAILED, ConditionCatalog.COMPLETED, "It succeeded."));
+            case FAILED -> List.of(ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.FAILED, message),
+                    ConditionState.yes(ConditionCatalog.FAILED, reason, message));
+            case CANCELLED -> List.of(ConditionState.no(ConditionCatalog.COMPLETE, ConditionCatalog.CANCELLED, message),
+                    ConditionState.yes(ConditionCatalog.FAILED, ConditionCatalog.CANCELLED, message));
+            default -> NOT_ENDED;
         };
     }
 

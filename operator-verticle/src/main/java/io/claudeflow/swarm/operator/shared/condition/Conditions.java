@@ -5,8 +5,10 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds and searches lists of Kubernetes conditions. */
 public final class Conditions {
@@ -33,6 +35,13 @@ public final class Conditions {
                             : now.truncatedTo(ChronoUnit.SECONDS).toString())
                     .build();
         }).toList();
+    }
+
+    /** The conditions with the changed ones in the places of their types; new types come last. */
+    public static List<Condition> replace(List<Condition> conditions, List<Condition> changed) {
+        var byType = new LinkedHashMap<String, Condition>();
+        Stream.concat(conditions.stream(), changed.stream()).forEach(one -> byType.put(one.getType(), one));
+        return List.copyOf(byType.values());
     }
 
     public static Optional<Condition> find(Collection<Condition> conditions, String type) {

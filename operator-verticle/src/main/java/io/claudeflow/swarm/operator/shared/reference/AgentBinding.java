@@ -9,11 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** Binding of SwarmAgents to a SwarmCluster. */
 public final class AgentBinding implements ClusterBinding<SwarmAgent, SwarmAgentStatus> {
     @Override
-    public Class<SwarmAgent> type() {
-        return SwarmAgent.class;
-    }
-
-    @Override
     public SwarmAgent empty() {
         return new SwarmAgent();
     }

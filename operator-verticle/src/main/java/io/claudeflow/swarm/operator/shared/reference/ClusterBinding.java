@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param <S> its status
  */
 public interface ClusterBinding<T extends CustomResource<?, S>, S> {
-    Class<T> type();
-
     /** Creates an empty object of the kind. */
     T empty();
 

@@ -9,11 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** Binding of SwarmMemories to a SwarmCluster. */
 public final class MemoryBinding implements ClusterBinding<SwarmMemory, SwarmMemoryStatus> {
     @Override
-    public Class<SwarmMemory> type() {
-        return SwarmMemory.class;
-    }
-
-    @Override
     public SwarmMemory empty() {
         return new SwarmMemory();
     }

@@ -18,11 +18,6 @@ public final class TaskBinding implements ClusterBinding<SwarmTask, SwarmTaskSta
     private static final String DELETED = "Its SwarmCluster was deleted";
 
     @Override
-    public Class<SwarmTask> type() {
-        return SwarmTask.class;
-    }
-
-    @Override
     public SwarmTask empty() {
         return new SwarmTask();
     }

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.api.v1alpha1.cluster.MonitoringSpec;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.cluster.resources.ClusterObjects;
+import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ServerSideApply;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
@@ -128,7 +129,7 @@ public final class MonitoringSync {
                     dashboards, ConfigMap::getData);
         } catch (KubernetesClientException e) {
             LOG.atDebug().setCause(e).log("monitoring objects not written");
-            var said = e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
+            var said = ApplyResult.words(e);
             return Optional.of(ConditionState.no(TYPE, ConditionCatalog.NOT_WRITTEN,
                     "The alert rules or dashboards could not be written, and are tried again later: " + said))
                     .filter(_ -> asked);

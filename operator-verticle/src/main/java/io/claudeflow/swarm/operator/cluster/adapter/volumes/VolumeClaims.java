@@ -10,6 +10,7 @@ import io.claudeflow.swarm.operator.cluster.resources.MemoryObjects;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedResources;
 import io.claudeflow.swarm.operator.cluster.resources.ObservedVolumes;
 import io.claudeflow.swarm.operator.cluster.resources.RaftBootstrap;
+import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.shared.condition.ConditionCatalog;
 import io.claudeflow.swarm.operator.shared.condition.ConditionState;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
@@ -224,7 +225,7 @@ public final class VolumeClaims {
                 write.run();
                 return null;
             } catch (KubernetesClientException e) {
-                return e.getStatus() == null ? String.valueOf(e.getMessage()) : e.getStatus().getMessage();
+                return ApplyResult.words(e);
             }
         }
 

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import io.claudeflow.swarm.operator.mesh.autoscaling.HpaView;
 import io.claudeflow.swarm.operator.mesh.autoscaling.ScalingState;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
+import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.shared.adapter.kube.Scale;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ServerSideApply;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -102,8 +103,7 @@ public final class ScaleWriter {
             }
             return Optional.of(written);
         } catch (KubernetesClientException e) {
-            events.warning(cluster, "HpaNotWritten",
-                    String.valueOf(e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage()));
+            events.warning(cluster, "HpaNotWritten", ApplyResult.words(e));
             hide();
             return Optional.empty();
         }

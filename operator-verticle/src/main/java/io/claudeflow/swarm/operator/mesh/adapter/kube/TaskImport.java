@@ -10,6 +10,7 @@ import io.claudeflow.swarm.mesh.environment.Labels;
 import io.claudeflow.swarm.operator.mesh.ledger.SwarmId;
 import io.claudeflow.swarm.operator.mesh.restore.RestoredStatus;
 import io.claudeflow.swarm.operator.mesh.restore.TaskSuccession;
+import io.claudeflow.swarm.operator.shared.adapter.kube.ApplyResult;
 import io.claudeflow.swarm.operator.shared.adapter.kube.PrimaryResourceCache;
 import io.claudeflow.swarm.operator.shared.adapter.kube.ServerSideApply;
 import io.claudeflow.swarm.operator.shared.identity.Owner;
@@ -73,7 +74,7 @@ public final class TaskImport {
             } catch (KubernetesClientException e) {
                 throw new SwarmException(ErrorCode.UNAVAILABLE,
                         "the API server does not take the SwarmTask " + name + ": "
-                                + (e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage()),
+                                + ApplyResult.words(e),
                         e);
             }
         }

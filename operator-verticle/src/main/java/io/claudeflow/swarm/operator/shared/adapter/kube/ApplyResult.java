@@ -62,7 +62,8 @@ public sealed interface ApplyResult<T> {
                 || failure.getCode() == HttpURLConnection.HTTP_NOT_FOUND && "namespaces".equals(details.getKind());
     }
 
-    private static String words(KubernetesClientException failure) {
+    /** The API server's own message, without the client's description of the request. */
+    static String words(KubernetesClientException failure) {
         Status status = failure.getStatus();
         return status == null || status.getMessage() == null
                 ? String.valueOf(failure.getMessage())

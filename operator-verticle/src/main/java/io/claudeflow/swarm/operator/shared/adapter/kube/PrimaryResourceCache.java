@@ -101,11 +101,6 @@ public final class PrimaryResourceCache<T extends HasMetadata> {
                 : cache.list(namespace).toList();
     }
 
-    /** All resources in the cache. Only after start. */
-    public List<T> list() {
-        return cache().list().toList();
-    }
-
     public Optional<T> get(String namespace, String name) {
         return cache().get(new ResourceID(name, namespace));
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Keeps the API server's answers to this process's writes until the watch has caught up. Without it the next reconciliation would see the
  * old version and write the same again. Any thread.
  *
- * <p>The SDK's own cache keeps only the answers to the writes that the SDK makes.
+ * <p>The SDK's own cache goes by name, not by UID, so an answer could show a new object before the deletion of its predecessor.
  *
  * @param <T> the kind
  */
