@@ -152,15 +152,13 @@ class UploadEvictionIT implements TaskDirectory {
     }
 
     @Test
-    void anUploadOfTheLastReleaseHasNoClaimAndGoesAfterAMinute() {
+    void anUploadThatWasStoredWithoutAClaimGivesWay() {
         var run = Uploads.run(name("a"));
         IntStream.range(0, PARTS).forEach(part -> open.ask(() -> data.artifacts().put(run, part, PART)));
         open.ask(() -> data.artifacts().complete(run, PARTS, (long) PARTS * PART.length));
         List.of("b", "c").forEach(this::upload);
         ended("a", 1);
-        assertRefused("d");
 
-        clockOffset = Duration.ofSeconds(61);
         upload("d");
 
         assertTrue(stored().contains("d") && !stored().contains("a"), stored()::toString);
