@@ -171,6 +171,7 @@ public record TaskCommands(CommandContext context) {
                                         + " conversations are gone: the shared memory keeps them for a week, and those of a table only while it has room");
                     }
                     printer.usage(state.task().path("usage"));
+                    return;
                 }
                 Thread.sleep(POLL);
             }
