@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastPercent the last progress of an earlier attempt, else 0
  * @param traceparent the W3C trace context of the run
  * @param scriptApi        address and token of the agent's script API
- * @param inputs runs before the script starts
+ * @param inputs what the attempt needs before its script starts
  * @param llm null unless the executor is llm
  * @param masks supplies the {@link #mask}, which grows as the step finds secrets in its files
  */

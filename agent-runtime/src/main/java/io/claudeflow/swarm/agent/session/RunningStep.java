@@ -4,7 +4,6 @@ import io.claudeflow.swarm.agent.artifact.ArchiveClient;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointFolders;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointSeries;
-import io.claudeflow.swarm.agent.executor.EarlierResult;
 import io.claudeflow.swarm.agent.executor.LlmStep;
 import io.claudeflow.swarm.agent.executor.StepExecutor;
 import io.claudeflow.swarm.agent.executor.StepInputs;
@@ -36,11 +35,9 @@ import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.Variables;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.workspace.environment.Borrowed;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -106,35 +103,11 @@ final class RunningStep implements ScriptCalls {
                 || !assign.getAgentFields().isEmpty()
                         ? files(context, key)
                         : null;
-        var start = new StepStart(context, tools, assign, requests, gateway);
-        var request = Frames.request(assign, agent, trace, activity, scriptApi, new StepInputs() {
-            @Override
-            public Optional<CheckpointData> prepare() throws IOException {
-                return checkpoints.prepare();
-            }
-
-            @Override
-            public List<EarlierResult> results() {
-                return earlier.await();
-            }
-
-            @Override
-            public @Nullable RunFiles files() {
-                return files;
-            }
-
-            @Override
-            public @Nullable Borrowed borrowed() {
-                return start.borrowed();
-            }
-
-            @Override
-            public boolean sandboxed() {
-                return assign.getSandboxed();
-            }
-        }, assign.hasLlm() ? new LlmStep(assign.getLlm(), this, checkpoints::take) : null);
-
-        this.run = start.run(request, whole -> executor.start(whole, reports));
+        var llm = assign.hasLlm() ? new LlmStep(assign.getLlm(), this, checkpoints::take) : null;
+        this.run = new StepStart(context, tools, assign, requests, gateway, files).run(
+                borrowed -> Frames.request(assign, agent, trace, activity, scriptApi,
+                        new StepInputs(checkpoints::restore, earlier, files, borrowed, assign.getSandboxed()), llm),
+                request -> executor.start(request, reports));
         this.outcome = run.outcome()
                 .map(this::explained)
                 .compose(this::learned)

@@ -61,7 +61,7 @@ final class StepCheckpoints {
     }
 
     /** Restores the files when the attempt resumes from a checkpoint, and returns that checkpoint's data. Blocking; any thread. */
-    Optional<CheckpointData> prepare() throws IOException {
+    Optional<CheckpointData> restore() throws IOException {
         if (!resumes) {
             return Optional.empty();
         }

@@ -49,7 +49,7 @@ final class Steps {
 
     /**
      * @param once runs one step only
-     * @param out  sends a frame
+     * @param out  sends a frame. Frames are dropped without a session; results, hand-backs, checkpoints and acceptances are sent again in the next one
      */
     Steps(Context context, StepDependencies tools, boolean once, SessionCounts counts, Consumer<AgentFrame> out) {
         this.context = context;
@@ -57,7 +57,7 @@ final class Steps {
         this.once = once;
         this.counts = counts;
         this.out = out;
-        messages = new Messages(context, this::say, counts);
+        messages = new Messages(context, out, counts);
     }
 
     Messages messages() {
@@ -67,9 +67,9 @@ final class Steps {
     void assign(Assign assign, String agent, int most) {
         var step = assign.getStep();
         switch (table.assign(step, most, draining)) {
-            case StepTable.Decision.Runs() -> say(Frames.accept(step));
-            case StepTable.Decision.Ended(List<AgentFrame> words) -> words.forEach(this::say);
-            case StepTable.Decision.GivenBack() -> say(Frames.handBack(step));
+            case StepTable.Decision.Runs() -> out.accept(Frames.accept(step));
+            case StepTable.Decision.Ended(List<AgentFrame> words) -> words.forEach(out);
+            case StepTable.Decision.GivenBack() -> out.accept(Frames.handBack(step));
             case StepTable.Decision.Refuse(String reason) -> reject(assign, reason);
             case StepTable.Decision.Start(List<Step> replaced) -> {
                 if (once && taken) {
@@ -89,7 +89,7 @@ final class Steps {
                 .addKeyValue("attempt", assign.getStep().getAttempt())
                 .addKeyValue("reason", reason)
                 .log("step rejected");
-        say(Frames.reject(assign.getStep(), reason, draining));
+        out.accept(Frames.reject(assign.getStep(), reason, draining));
     }
 
     private void start(Assign assign, String agent) {
@@ -102,13 +102,13 @@ final class Steps {
         RunningStep running;
         try {
             running = new RunningStep(context, tools, executor, assign, agent, span.context(),
-                    this::say, messages, counts, kept);
+                    out, messages, counts, kept);
         } catch (IllegalArgumentException e) {
             span.fail(String.valueOf(e.getMessage()));
             notStarted(step, "checkpoint: " + e.getMessage());
             return;
         }
-        say(Frames.accept(step));
+        out.accept(Frames.accept(step));
         LOG.atInfo().addKeyValue("task", assign.getName()).addKeyValue("attempt", step.getAttempt()).log("step starts");
         table.started(step, running);
         lastRun = running.outcome();
@@ -163,7 +163,7 @@ final class Steps {
     }
 
     private void notStarted(Step step, String reason) {
-        say(Frames.accept(step));
+        out.accept(Frames.accept(step));
         end(step, Stream.of(Frames.result(Frames.withoutRun(step, Outcome.NOT_STARTED, reason))));
     }
 
@@ -174,7 +174,7 @@ final class Steps {
 
     /** Sends only the result or the hand-back; an unacknowledged checkpoint has been sent to this leader already. */
     private void sayEnd(Step step) {
-        say(table.words(step).getLast());
+        out.accept(table.words(step).getLast());
         changed();
     }
 
@@ -185,7 +185,7 @@ final class Steps {
         if (running.isPresent()) {
             running.get().cancel(cancel.getReason(), Duration.ofMillis(cancel.getGraceMillis()));
         } else if (!words.isEmpty()) {
-            words.forEach(this::say);
+            words.forEach(out);
         } else if (!table.done(step)) {
             // The assignment never arrived; the cancellation still needs an answer.
             taken = true;
@@ -226,9 +226,9 @@ final class Steps {
 
     /** Reports to a new leader: unacknowledged results first, then running steps, then unanswered messages. */
     void welcomed() {
-        table.unacknowledged().forEach(this::say);
+        table.unacknowledged().forEach(out);
         table.running().forEach((step, running) -> {
-            say(Frames.accept(step));
+            out.accept(Frames.accept(step));
             running.sayAgain();
         });
         messages.sayAgain();
@@ -292,10 +292,5 @@ final class Steps {
         var now = waiters.stream().filter(waiter -> waiter.condition().getAsBoolean()).toList();
         waiters.removeAll(now);
         now.forEach(waiter -> waiter.reached().tryComplete());
-    }
-
-    private void say(AgentFrame frame) {
-        // Frames are dropped without a session; results, hand-backs, checkpoints and acceptances are sent again in the next one.
-        out.accept(frame);
     }
 }

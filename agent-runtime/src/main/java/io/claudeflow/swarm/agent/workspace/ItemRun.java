@@ -124,10 +124,8 @@ public final class ItemRun {
             return name;
         }
         var other = StepItem.read(name, settings.each(), sources.upload(upload));
-        try (var in = other.data().content().open()) {
-            var head = new String(in.readNBytes(MAX_NAME_BYTES), StandardCharsets.UTF_8);
-            return other.file() != null ? head : name + ": " + head + (other.data().size() > MAX_NAME_BYTES ? "…" : "");
-        }
+        var head = new String(other.data().head(MAX_NAME_BYTES), StandardCharsets.UTF_8);
+        return other.file() != null ? head : name + ": " + head + (other.data().size() > MAX_NAME_BYTES ? "…" : "");
     }
 
     /** Whether the item has a file that the inputs lack. Call it after {@link RunFiles#base}. */

@@ -31,11 +31,6 @@ final class LineEndings {
     }
 
     private static String text(@Nullable FileVersion file) throws IOException {
-        if (file == null) {
-            return "";
-        }
-        try (var in = file.content().open()) {
-            return new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
-        }
+        return file == null ? "" : new String(file.head(MAX_BYTES), StandardCharsets.ISO_8859_1);
     }
 }

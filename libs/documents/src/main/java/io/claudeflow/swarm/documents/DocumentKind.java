@@ -90,8 +90,6 @@ public enum DocumentKind {
     }
 
     static String head(FileVersion file) throws IOException {
-        try (var in = file.content().open()) {
-            return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
-        }
+        return new String(file.head(HEAD_BYTES), StandardCharsets.ISO_8859_1);
     }
 }

@@ -38,10 +38,9 @@ public final class DocumentLength {
 
     /** A file that cannot be read counts by its size. The error is left to the item that reads it. */
     public static long tokens(FileVersion file) {
-        try (var in = file.content().open()) {
-            var length = new DocumentLength();
-            var head = in.readNBytes(MAX_BYTES);
-            return (long) (length.of(head, 0) * Math.max(1, (double) file.size() / MAX_BYTES));
+        try {
+            return (long) (new DocumentLength().of(file.head(MAX_BYTES), 0)
+                    * Math.max(1, (double) file.size() / MAX_BYTES));
         } catch (IOException e) {
             return file.size() / OPAQUE_BYTES_PER_TOKEN;
         }

@@ -1,12 +1,11 @@
 package io.claudeflow.swarm.sandbox;
 
-import java.io.File;
+import io.claudeflow.swarm.kit.process.SearchPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -15,11 +14,7 @@ public final class Executables {
     private Executables() {}
 
     public static Optional<Path> find(String program, String path) {
-        return Arrays.stream(path.split(File.pathSeparator, -1))
-                .filter(folder -> !folder.isBlank())
-                .map(folder -> Path.of(folder).resolve(program))
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-                .findFirst();
+        return SearchPath.parse(path).find(program);
     }
 
     /** Writes a bash script, which is a resource of that class, to a folder. It replaces the file atomically, because an older command may still read it. */

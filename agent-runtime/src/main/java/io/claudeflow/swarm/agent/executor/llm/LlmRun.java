@@ -180,7 +180,8 @@ final class LlmRun implements StepRun {
 
     private ConversationLoop.End converse(DocumentReader documents, StepLists lists) throws IOException {
         var resumed = request.inputs()
-                .prepare()
+                .checkpoint()
+                .restore()
                 .map(data -> new String(data.bytes(), StandardCharsets.UTF_8))
                 .filter(json -> !json.isEmpty());
         var work = PromptFiles.withTools(step.work(), files);

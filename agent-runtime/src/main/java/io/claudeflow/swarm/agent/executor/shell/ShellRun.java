@@ -57,7 +57,7 @@ final class ShellRun {
             return StepOutcome.notStarted(String.valueOf(e.getMessage()));
         }
         try (files) {
-            var checkpoint = request.inputs().prepare();
+            var checkpoint = request.inputs().checkpoint().restore();
             return runInNewFolder(bash, checkpoint.orElse(null), false);
         } catch (IOException e) {
             return StepOutcome.notStarted("the last checkpoint could not be restored: " + e);

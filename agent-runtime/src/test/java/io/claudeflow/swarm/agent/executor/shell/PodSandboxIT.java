@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.Fixtures;
-import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.executor.Limits;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepListener;
@@ -15,6 +14,7 @@ import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.sandbox.Landlock;
 import io.claudeflow.swarm.sandbox.Volumes;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -67,17 +67,7 @@ class PodSandboxIT {
                         new Volumes(Path.of("/"), List.of(root.resolve("volume"))), false, List.of(), Map.of(), null,
                         sandbox));
         executor.prepare().await();
-        var inputs = new StepInputs() {
-            @Override
-            public Optional<CheckpointData> prepare() {
-                return Optional.empty();
-            }
-
-            @Override
-            public boolean sandboxed() {
-                return true;
-            }
-        };
+        var inputs = new StepInputs(Optional::empty, Future.succeededFuture(List.of()), null, null, true);
         var request = Fixtures.stepRequest("task", "default", "uid", 1, "coder-0", script, variables, variables,
                 new Limits(null, LastActivity.of(null), Duration.ZERO), 0, "",
                 new ScriptApiAccess("http://127.0.0.1:1", "token"), inputs);
@@ -93,7 +83,6 @@ class PodSandboxIT {
             @Override
             public void progress(int percent, String message) {}
         }).outcome().await();
-
     }
 
     @ParameterizedTest

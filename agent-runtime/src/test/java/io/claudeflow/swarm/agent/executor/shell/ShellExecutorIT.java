@@ -21,6 +21,7 @@ import io.claudeflow.swarm.agent.script.LastActivity;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.sandbox.Volumes;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -78,17 +79,8 @@ class ShellExecutorIT {
                 echo ${#SWARM_RESULT_LONG} "$SWARM_RESULT_SHORT" "[$BASH_ENV]"
                 wc -c < "$SWARM_RESULTS/long"; cat "$SWARM_RESULTS/short"; ls "$SWARM_RESULTS"
                 /bin/echo all done
-                """, new Limits(MINUTE, LastActivity.of(null), Duration.ZERO), new StepInputs() {
-            @Override
-            public Optional<CheckpointData> prepare() {
-                return Optional.empty();
-            }
-
-            @Override
-            public List<EarlierResult> results() {
-                return results;
-            }
-        });
+                """, new Limits(MINUTE, LastActivity.of(null), Duration.ZERO),
+                        new StepInputs(Optional::empty, Future.succeededFuture(results), null, null, false));
 
         var outcome = outcome(shell().start(request, new Listener()));
 
@@ -243,7 +235,8 @@ class ShellExecutorIT {
     @Test
     void aScriptThatGoesOnFindsWhatTheCheckpointSays() throws Exception {
         var limits = new Limits(null, LastActivity.of(null), Duration.ZERO);
-        StepInputs inputs = () -> Optional.of(CheckpointData.of("at 40".getBytes(StandardCharsets.UTF_8)));
+        var inputs = new StepInputs(() -> Optional.of(CheckpointData.of("at 40".getBytes(StandardCharsets.UTF_8))),
+                Future.succeededFuture(List.of()), null, null, false);
 
         var outcome = outcome(
                 shell().start(request("cat \"$SWARM_CHECKPOINT_FILE\"", limits, inputs), new Listener()));
@@ -255,9 +248,9 @@ class ShellExecutorIT {
     void whatCannotBeRestoredDoesNotStart() throws Exception {
         var limits = new Limits(null, LastActivity.of(null), Duration.ZERO);
 
-        var outcome = outcome(shell().start(request("echo ran", limits, () -> {
+        var outcome = outcome(shell().start(request("echo ran", limits, new StepInputs(() -> {
             throw new IOException("/checkpoint is read-only");
-        }), new Listener()));
+        }, Future.succeededFuture(List.of()), null, null, false)), new Listener()));
 
         assertEquals(End.NOT_STARTED, outcome.end());
         assertTrue(outcome.message().contains("/checkpoint is read-only"), outcome::message);

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 
 /** Carries out one request, and turns whatever a library throws into a sentence. */
 final class Converter {
-
     private Converter() {}
 
     static Conversion.Reply run(Conversion.Request request, Path folder) {
@@ -19,36 +18,7 @@ final class Converter {
         var warnings = new ArrayList<String>();
         try {
             return switch (request.job()) {
-                case SECTIONS, UNCHANGED_SECTIONS -> {
-                    boolean onlyUnchanged = request.job() == Conversion.Job.UNCHANGED_SECTIONS;
-                    // Reading may rewrite the input, so this comes first.
-                    if (onlyUnchanged && NumbersAndCharts.occurIn(request.name(), input)) {
-                        yield Conversion.Reply.failed(request.name() + " has numbered paragraphs or charts");
-                    }
-                    try (var sections = new SectionWriter(output)) {
-                        var content = new ItemContent(folder, sections);
-                        warnings.addAll(content.read(request.name(), input));
-                        yield onlyUnchanged && content.showsFormulas()
-                                ? Conversion.Reply.failed(request.name() + " has formulas without results")
-                                : Conversion.Reply.of("", sections.sections(), warnings);
-                    }
-                }
-                case CHANGED_SECTIONS -> {
-                    try (var sections = new SectionWriter(output)) {
-                        var content = new ItemContent(folder, sections);
-                        var _ = content.read(request.name(), input);
-                        yield Conversion.Reply.of("", sections.sections(),
-                                content.changes().stream().map(change -> change.effect).toList());
-                    }
-                }
-                case MISREAD_SECTIONS -> {
-                    try (var sections = new SectionWriter(output)) {
-                        var misreadings = new Misreadings();
-                        var content = new ItemContent(folder, sections, misreadings);
-                        var _ = content.read(request.name(), input);
-                        yield Conversion.Reply.of("", sections.sections(), misreadings.effects(content.changes()));
-                    }
-                }
+                case SECTIONS, UNCHANGED_SECTIONS, CHANGED_SECTIONS, MISREAD_SECTIONS -> readSections(request, folder);
                 case PDF_CHECK -> Conversion.Reply.of(Document.PDF, PdfFiles.prepare(input, output), warnings);
                 case PDF_PAGES -> {
                     PdfFiles.copyPages(input, request.pages().getFirst(), request.pages().getLast() + 1, output);
@@ -69,6 +39,28 @@ final class Converter {
             };
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError e) {
             return Conversion.Reply.failed(UnreadableException.explain(request.name(), e));
+        }
+    }
+
+    private static Conversion.Reply readSections(Conversion.Request request, Path folder) throws IOException {
+        var input = folder.resolve(Conversion.INPUT);
+        boolean onlyUnchanged = request.job() == Conversion.Job.UNCHANGED_SECTIONS;
+        // Reading may rewrite the input, so this comes first.
+        if (onlyUnchanged && NumbersAndCharts.occurIn(request.name(), input)) {
+            return Conversion.Reply.failed(request.name() + " has numbered paragraphs or charts");
+        }
+        try (var sections = new SectionWriter(folder.resolve(Conversion.OUTPUT))) {
+            var misreadings = request.job() == Conversion.Job.MISREAD_SECTIONS ? new Misreadings() : null;
+            var content = new ItemContent(folder, sections, misreadings);
+            var warnings = content.read(request.name(), input);
+            if (onlyUnchanged && content.showsFormulas()) {
+                return Conversion.Reply.failed(request.name() + " has formulas without results");
+            } else if (misreadings != null) {
+                warnings = misreadings.effects(content.changes());
+            } else if (request.job() == Conversion.Job.CHANGED_SECTIONS) {
+                warnings = content.changes().stream().map(change -> change.effect).toList();
+            }
+            return Conversion.Reply.of("", sections.sections(), warnings);
         }
     }
 }

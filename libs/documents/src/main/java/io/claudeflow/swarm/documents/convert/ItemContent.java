@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.tika.mime.MediaType;
+import org.jspecify.annotations.Nullable;
 
 /** Reads an item's file, and then the files that are attached to it or packed into it, each with the reader for its type. */
 final class ItemContent {
@@ -25,7 +25,7 @@ final class ItemContent {
 
     private final Path folder;
     private final SectionWriter output;
-    private final Observer observer;
+    private final @Nullable Misreadings misreadings;
     private final UnpackLimits limits = new UnpackLimits();
     /** For each warning, the files that it concerns. The item's own file has the empty name. */
     private final Map<String, List<String>> warnings = new LinkedHashMap<>();
@@ -37,17 +37,9 @@ final class ItemContent {
         void run() throws IOException;
     }
 
-    /** Sees each office file, web page and mail of the item, with its text. */
-    interface Observer {
-        void read(MediaType type, Path file, String text) throws IOException;
-    }
-
-    ItemContent(Path folder, SectionWriter output) {
-        this(folder, output, (_, _, _) -> {});
-    }
-
-    ItemContent(Path folder, SectionWriter output, Observer observer) {
-        this.observer = observer;
+    /** @param misreadings sees each office file, web page and mail of the item; null: nobody asks how they were misread */
+    ItemContent(Path folder, SectionWriter output, @Nullable Misreadings misreadings) {
+        this.misreadings = misreadings;
         this.folder = folder;
         this.output = output;
     }
@@ -124,7 +116,9 @@ final class ItemContent {
                     } else {
                         var text = OfficeText.read(type, file, attachments, warn, () -> showsFormulas = true);
                         output.add(new Passage(label, 0, text, false), null);
-                        observer.read(type, file, text);
+                        if (misreadings != null) {
+                            misreadings.read(type, file, text);
+                        }
                     }
                 }
             }

@@ -28,6 +28,7 @@ import org.apache.james.mime4j.stream.Event;
 import org.apache.james.mime4j.stream.MimeConfig;
 import org.apache.james.mime4j.util.ByteArrayBuffer;
 import org.apache.james.mime4j.util.MimeUtil;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a mail with its headers and the mails that it forwards, with Mime4j. Tika would ignore its encoding and its time zone. */
 final class MailText {
@@ -201,11 +202,8 @@ final class MailText {
 
     private void text(Entity part, SingleBody body) throws IOException {
         boolean html = part.getMimeType().equals("text/html");
-        var declared = part.getHeader().getField("Content-Type") instanceof ContentTypeField type
-                ? type.getCharset()
-                : null;
         try (var in = body.getInputStream()) {
-            var decoded = TextDecoder.plain(Encodings.decode(in.readAllBytes(), declared, warnings));
+            var decoded = TextDecoder.plain(Encodings.decode(in.readAllBytes(), declaredCharset(part), warnings));
             var text = html
                     ? OfficeText.ofHtml(new EncodedAttachments(attachments, skipped, warnings).outOfHtml(decoded),
                             skipped, warnings)
@@ -219,9 +217,7 @@ final class MailText {
     /** The line in the text shows to which mail of a mailbox the file belongs. */
     private void attach(Entity part, SingleBody body) throws IOException {
         try (var in = body.getInputStream()) {
-            var declared = part.getHeader().getField("Content-Type") instanceof ContentTypeField type
-                    ? type.getCharset()
-                    : null;
+            var declared = declaredCharset(part);
             // A text file does not name its encoding itself.
             var content = declared != null && part.getMimeType().matches("text/(plain|csv|html)")
                     && name(part).matches("(?is).*\\.(txt|[ct]sv|html?)")
@@ -235,6 +231,10 @@ final class MailText {
                 out.append("[Attached file: " + name + "]");
             }, () -> skip(part));
         }
+    }
+
+    private static @Nullable String declaredCharset(Entity part) {
+        return part.getHeader().getField("Content-Type") instanceof ContentTypeField type ? type.getCharset() : null;
     }
 
     private static String name(Entity part) {

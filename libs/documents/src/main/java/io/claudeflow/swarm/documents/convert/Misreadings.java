@@ -17,7 +17,7 @@ import org.apache.tika.mime.MediaType;
  * Finds out how release 0.6.0 has misread the office files of an item. In doubt, it has. Later releases need no such list, because the key of a kept
  * answer has the digest of the text that its model got.
  */
-final class Misreadings implements ItemContent.Observer {
+final class Misreadings {
     /** The XML parser of that release has stopped after so many escaped characters. */
     private static final int MAX_ESCAPES = 100_000;
 
@@ -36,8 +36,7 @@ final class Misreadings implements ItemContent.Observer {
         return List.copyOf(effects);
     }
 
-    @Override
-    public void read(MediaType type, Path file, String text) throws IOException {
+    void read(MediaType type, Path file, String text) throws IOException {
         var subtype = type.getSubtype();
         if (subtype.equals("vnd.ms-excel")) {
             effects.add("may have got rounded numbers, or wrong names of sheets");

@@ -16,10 +16,7 @@ import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.revwalk.RevCommit;
 
 /** Reads and moves the branches of one repository, without a working tree. It fetches single files only where their content decides something. */
-final class GitBranches implements Branches {
-    private final GitRemote remote;
-    private final Path scratchFolder;
-
+record GitBranches(GitRemote remote, Path scratchFolder) implements Branches {
     /** An exchange with the server. */
     private interface Exchange<T> {
         T run() throws IOException;
@@ -40,11 +37,6 @@ final class GitBranches implements Branches {
         boolean isDirectlyBelow(RevCommit commit) {
             return commit.getParentCount() == 1 && base.equals(commit.getParent(0));
         }
-    }
-
-    GitBranches(GitRemote remote, Path scratchFolder) {
-        this.remote = remote;
-        this.scratchFolder = scratchFolder;
     }
 
     void checkMayPush() {

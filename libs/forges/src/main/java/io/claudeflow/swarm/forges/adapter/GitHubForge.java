@@ -41,7 +41,7 @@ final class GitHubForge extends RestForge {
         require(!withIssues || json.path("has_issues").asBoolean(true),
                 "issues are turned off in the settings of " + name);
         try {
-            checkMayPush();
+            branches().checkMayPush();
         } catch (ForgeException e) {
             throw withResourceOwner(e);
         }

@@ -41,7 +41,7 @@ final class GitLabForge extends RestForge {
                 "merge requests are turned off in the settings of " + name);
         require(!withIssues || !text(json, "/issues_access_level").equals("disabled"),
                 "issues are turned off in the settings of " + name);
-        checkMayPush();
+        branches().checkMayPush();
         checkNotEmpty(json);
         // A token with the scopes read_api and write_repository gets this far.
         repository.checkMayPost("/merge_requests");

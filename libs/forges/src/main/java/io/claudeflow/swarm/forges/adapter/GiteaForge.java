@@ -42,7 +42,7 @@ final class GiteaForge extends RestForge {
         // Git lets every reader begin a push here, because readers may push to refs/for.
         require(json.at("/permissions/push").asBoolean(),
                 "the token may not push to " + name + "; it needs " + repository.right());
-        checkMayPush();
+        branches().checkMayPush();
         checkNotEmpty(json);
         if (json.path("empty").asBoolean()) {
             throw ForgeException.unavailable("the server has not yet recorded the first push to " + name,

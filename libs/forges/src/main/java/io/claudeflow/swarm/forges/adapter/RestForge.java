@@ -271,8 +271,4 @@ abstract sealed class RestForge implements Forge permits GitHubForge, GitLabForg
         require(!branches.isEmpty(text(json, "/default_branch")),
                 name + " is empty; push a first commit to it, because a pull request needs a branch to be merged into");
     }
-
-    void checkMayPush() {
-        branches.checkMayPush();
-    }
 }

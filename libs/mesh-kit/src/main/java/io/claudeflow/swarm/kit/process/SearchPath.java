@@ -27,7 +27,10 @@ public record SearchPath(List<Path> folders) {
 
     /** The first executable with that name. */
     public Optional<Path> find(String program) {
-        return folders.stream().map(folder -> folder.resolve(program)).filter(Files::isExecutable).findFirst();
+        return folders.stream()
+                .map(folder -> folder.resolve(program))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
     }
 
     /** The value for the variable PATH. */

@@ -78,8 +78,13 @@ public record FileVersion(Mode mode, long size, Content content) {
 
     /** Only for a size that fits the heap. */
     public byte[] bytes() throws IOException {
+        return head(Math.toIntExact(size));
+    }
+
+    /** The first bytes of the content. */
+    public byte[] head(int maxBytes) throws IOException {
         try (var in = content.open()) {
-            return in.readNBytes(Math.toIntExact(size));
+            return in.readNBytes(maxBytes);
         }
     }
 
