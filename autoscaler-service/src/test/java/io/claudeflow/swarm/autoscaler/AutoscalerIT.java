@@ -95,7 +95,7 @@ class AutoscalerIT {
         return bus
                 .request(AutoscalerChannels.EVALUATE,
                         new AutoscalerChannels.Evaluate(UID, POLICY,
-                                new Fleet(3, 3, 0, 1, Map.of(), Map.of(), false, null), null),
+                                new Fleet(3, 3, 0, 1, Map.of(), Map.of(), false, null), Map.of()),
                         TraceContext.unsampled())
                 .await();
     }

@@ -86,21 +86,20 @@ class HivemindVerticleIT {
             swarm.trust();
             swarm.declare("demo-coder-0", "demo-coder-1");
             var id = UUID.randomUUID().toString();
-            var options = List.of(new HivemindCommand.ProposeDecision.Option("red", ""),
-                    new HivemindCommand.ProposeDecision.Option("blue", "like the sky"));
             var opened = assertInstanceOf(HivemindReply.Decision.class, swarm
-                    .ask(new HivemindCommand.ProposeDecision(id, "planner", "which?", options, DecisionSettings.NONE)));
+                    .ask(new HivemindCommand.ProposeDecision(id, "planner", "ship it?", DecisionSettings.NONE)));
             assertEquals("Open", opened.state().state());
             for (int n = 0; n < 2; n++) {
                 var name = "demo-coder-" + n;
-                var counted = assertInstanceOf(HivemindReply.Counted.class, swarm
-                        .ask(new HivemindCommand.Vote(id, swarm.tokens().of(name, "pod-" + name), "b" + n, "blue",
-                                "")));
-                assertEquals(n + 1, counted.index());
+                try (var voter = new HttpCaller(swarm.tokens().of(name, "pod-" + name))) {
+                    var counted = voter.post(swarm.address(0), "/v1/decisions/" + id + "/ballots",
+                            "{\"choice\": \"for\"}");
+                    assertEquals(n + 1, counted.json().path("index").asInt());
+                }
             }
             var made = assertInstanceOf(HivemindReply.Decision.class,
                     swarm.ask(new HivemindCommand.ReadDecision(id, Duration.ofSeconds(1))));
-            assertEquals("Selected blue", made.state().outcome() + " " + made.state().option());
+            assertEquals("Approved for", made.state().outcome() + " " + made.state().option());
             await()
                     .until(() -> Objects.requireNonNull(swarm.state())
                             .decisions()

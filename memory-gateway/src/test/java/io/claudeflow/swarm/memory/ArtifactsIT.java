@@ -10,12 +10,14 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.memory.DeletedTasks;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.memory.TaskData;
+import io.vertx.core.Future;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -54,9 +56,13 @@ class ArtifactsIT {
     }
 
     private static void deleteAll(TestGateway gateway) {
-        assertEquals(new MemoryReply.ArtifactOwners(List.of("t")), gateway.ask(new MemoryCommand.ListArtifactOwners()));
-        gateway.ask(new MemoryCommand.DeleteArtifacts("t"));
+        var operator = gateway.bus.serve(DeletedTasks.CHANNEL, (request, _) -> {
+            assertEquals(Set.of("t"), request.taskUids());
+            return Future.succeededFuture(new DeletedTasks(request.taskUids()));
+        }).await();
+        gateway.ask(new MemoryCommand.SweepTaskData());
         Awaitility.await().until(() -> keys(gateway).isEmpty());
+        operator.end().await();
     }
 
     /** With their types. */

@@ -250,10 +250,6 @@ final class FakeHivemind {
                     ? before
                     : next(before, TaskPhase.CANCELLED, before.agents(), before.attempts(), null, null, null,
                             "Cancelled", cancel.reason()));
-            case HivemindCommand.SweepTasks sweep -> List.copyOf(tasks.keySet())
-                    .stream()
-                    .filter(uid -> !sweep.taskUids().contains(uid))
-                    .forEach(this::forget);
             case HivemindCommand.AckTasks acks -> acks.acks().forEach(ack -> {
                 var state = tasks.get(ack.taskUid());
                 if (state != null && state.phase().terminal() && state.seq() <= ack.seq()) {
@@ -269,7 +265,7 @@ final class FakeHivemind {
                         ? before
                         : next(before, update.suspend() ? TaskPhase.SUSPENDED : TaskPhase.PENDING, before.agents(),
                                 before.attempts(), null, null, null, "Updated", ""));
-            case HivemindCommand.RerunTask _,HivemindCommand.TrustUpdate _,HivemindCommand.AdmitModelCall _,HivemindCommand.AdmitToolCall _,HivemindCommand.RecordUsage _,HivemindCommand.ReportCalls _,HivemindCommand.ReadPresence _,HivemindCommand.TailTasks _,HivemindCommand.ReadCredentials _,HivemindCommand.JobReport _,HivemindCommand.SetMembership _,HivemindCommand.SetTopology _,HivemindCommand.ProposeDecision _,HivemindCommand.ReadDecision _,HivemindCommand.Vote _,HivemindCommand.ReadPlacement _,HivemindCommand.FindTasks _,HivemindCommand.FindUploadsInUse _,HivemindCommand.ReadRuns _,HivemindCommand.ReadDurations _,HivemindCommand.ReadArtifacts _,HivemindCommand.ReadEvidence _,HivemindCommand.CheckHolder _,HivemindCommand.CheckLogWriter _,HivemindCommand.SetCosts _,HivemindCommand.ReadRegister _,HivemindCommand.WriteRegister _ -> {
+            case HivemindCommand.RerunTask _,HivemindCommand.TrustUpdate _,HivemindCommand.AdmitModelCall _,HivemindCommand.AdmitToolCall _,HivemindCommand.RecordUsage _,HivemindCommand.ReportCalls _,HivemindCommand.ReadPresence _,HivemindCommand.TailTasks _,HivemindCommand.ReadCredentials _,HivemindCommand.JobReport _,HivemindCommand.SetMembership _,HivemindCommand.SetTopology _,HivemindCommand.ProposeDecision _,HivemindCommand.ReadDecision _,HivemindCommand.ReadPlacement _,HivemindCommand.FindTasks _,HivemindCommand.FindUploadsInUse _,HivemindCommand.ReadRuns _,HivemindCommand.ReadDurations _,HivemindCommand.ReadArtifacts _,HivemindCommand.ReadEvidence _,HivemindCommand.CheckHolder _,HivemindCommand.CheckLogWriter _,HivemindCommand.SetCosts _,HivemindCommand.ReadRegister _,HivemindCommand.WriteRegister _ -> {
                 // Has no state to change.
             }
         }

@@ -7,7 +7,6 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -36,8 +35,6 @@ final class FakeMemory {
                 entries.keySet().retainAll(uids);
                 yield new MemoryReply.Swept(before - entries.size());
             }
-            case MemoryCommand.ListArtifactOwners _,MemoryCommand.DeleteArtifacts _ ->
-                new MemoryReply.ArtifactOwners(List.of());
             case MemoryCommand.ReadEncryption() -> new MemoryReply.Encryption(true, true, 0);
             case MemoryCommand.ReadFileSpace() -> new MemoryReply.Files(new FileSpace(FileSpace.MEMORY, 0, 1, 1, 1));
             case MemoryCommand.ReadUsage() -> new MemoryReply.Usage(1 << 20, 1 << 30);

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.agent.session;
 
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrames;
-import io.claudeflow.swarm.mesh.agent.v1.AgentGatewayGrpcService;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.BallotAnswer;
 import io.claudeflow.swarm.mesh.agent.v1.Checkpoint;
@@ -20,6 +19,7 @@ import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.agent.v1.SubmitTask;
 import io.claudeflow.swarm.mesh.agent.v1.TaskSubmitted;
 import io.claudeflow.swarm.mesh.agent.v1.Welcome;
+import io.claudeflow.swarm.mesh.grpc.ServedMethods;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -78,7 +78,7 @@ public final class TestGateway implements AutoCloseable {
 
     public TestGateway(Vertx vertx) throws Exception {
         this.vertx = vertx;
-        var service = GrpcServer.server(vertx).callHandler(AgentGatewayGrpcService.Session, this::accept);
+        var service = GrpcServer.server(vertx).callHandler(ServedMethods.SESSION, this::accept);
         server = vertx.createHttpServer(new HttpServerOptions().setHost("127.0.0.1").setPort(0))
                 .requestHandler(service)
                 .listen()

@@ -70,9 +70,7 @@ public final class BusApiServer {
         }
         policy = request.policy();
         return vertx.executeBlocking(() -> {
-            if (request.metrics() != null) {
-                request.metrics().forEach((name, value) -> autoscaler.report(name, Reading.of(value)));
-            }
+            request.metrics().forEach((name, value) -> autoscaler.report(name, Reading.of(value)));
             return autoscaler.decide(request.policy(), request.fleet());
         }).map(Objects::requireNonNull);
     }

@@ -5,7 +5,7 @@ import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
-import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;

@@ -19,7 +19,7 @@ import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.SwarmModels;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
-import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 
 /** Converts agents, trust and keys to records of the file format and back. */
 final class AgentRecords {

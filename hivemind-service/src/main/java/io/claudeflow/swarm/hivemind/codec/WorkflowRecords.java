@@ -103,7 +103,7 @@ final class WorkflowRecords {
         return new DecideSubtask(record.getTaskUid(), record.getSubtask(), decision, record.getMessage());
     }
 
-    /** The released format has the winner and the reason in its message, and replicas of release 0.2.0 read them there. */
+    /** The stored format has the winner and the reason in its message. */
     static StepEndRecord write(String path, Step.End end) {
         var record = StepEndRecord.newBuilder().setKind(switch (end.kind()) {
             case COMPLETED -> StepEndKindRecord.STEP_END_COMPLETED;

@@ -27,11 +27,12 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
-import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.claudeflow.swarm.taskjson.TaskPlan;
 import io.claudeflow.swarm.taskjson.TaskPlanner;
 import io.claudeflow.swarm.voting.Question;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -94,7 +95,6 @@ final class BusCommandHandler {
             case HivemindCommand.RerunTask rerun -> reply(submissions.rerun(rerun));
             case HivemindCommand.JobReport report -> commit(new LedgerCommand.JobReport(report.step(), report.phase(),
                     report.exitCode(), report.reason(), report.message()));
-            case HivemindCommand.SweepTasks(var uids, var asOf) -> commit(new LedgerCommand.Sweep(known(uids), asOf));
             case HivemindCommand.TailTasks tail -> taskChanges.read(tail, now);
             case HivemindCommand.AckTasks(var acks) -> commit(new LedgerCommand.Ack(acks));
             case HivemindCommand.DrainSwarm(var deadline, var reason) ->
@@ -107,7 +107,6 @@ final class BusCommandHandler {
             case HivemindCommand.ProposeDecision propose -> propose(propose);
             case HivemindCommand.ReadDecision(var id, var longest) -> present(() -> decisions.read(id, longest)
                     .map(made -> new HivemindReply.Decision(Decisions.state(made))));
-            case HivemindCommand.Vote vote -> vote(vote);
             case HivemindCommand.ReadPlacement(var uid) ->
                 read(uid, task -> new HivemindReply.Placement(placements.of(task)));
             case HivemindCommand.ReadArtifacts(var uid, var subtasks) ->
@@ -166,11 +165,6 @@ final class BusCommandHandler {
                 .collect(Collectors.toSet()));
     }
 
-    /** Drops UIDs that the ledger does not know: most SwarmTasks ended long ago, and naming them would only fill the log. */
-    private Set<String> known(Set<String> taskUids) {
-        return taskUids.stream().filter(uid -> view.task(uid) != null).collect(Collectors.toUnmodifiableSet());
-    }
-
     /**
      * If two agents name the same pod, the first counts: an agent that was created again may still hold its former pod, under the same
      * name.
@@ -182,31 +176,11 @@ final class BusCommandHandler {
     }
 
     private Future<HivemindReply> propose(HivemindCommand.ProposeDecision propose) {
-        Question question;
-        try {
-            question = Question.of(propose.question(), propose.options()
-                    .stream()
-                    .map(option -> new Question.Option(option.name(), option.content()))
-                    .toList());
-        } catch (IllegalArgumentException e) {
-            return Future.failedFuture(new SwarmException(ErrorCode.INVALID, "options: " + e.getMessage()));
-        }
         return decisions
                 .propose(new DecisionRequests.Caller(propose.creator(), null),
-                        new DecisionRequests.Draft(propose.id(), question, propose.consensus()))
+                        new DecisionRequests.Draft(propose.id(), Question.of(propose.question(), List.of()),
+                                propose.consensus()))
                 .map(opened -> new HivemindReply.Decision(Decisions.state(opened.decision().decision())));
-    }
-
-    private Future<HivemindReply> vote(HivemindCommand.Vote vote) {
-        DecisionRequests.Caller caller;
-        try {
-            caller = decisions.caller(vote.token());
-        } catch (SwarmException e) {
-            return Future.failedFuture(e);
-        }
-        return decisions.vote(caller, vote.decisionId(),
-                new DecisionRequests.Vote(vote.ballotId(), vote.choice(), vote.reason(), 0))
-                .map(receipt -> new HivemindReply.Counted(receipt.index(), receipt.hash()));
     }
 
     private Future<HivemindReply> submit(HivemindCommand.SubmitTask submit) {

@@ -10,7 +10,7 @@ import io.claudeflow.swarm.hivemind.ledger.swarm.Register;
 import io.claudeflow.swarm.hivemind.ledger.swarm.SwarmSettings;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.Tombstone;
-import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.claudeflow.swarm.voting.Decision;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import io.claudeflow.swarm.hivemind.ledger.task.RunHistory;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskTotals;
 import io.claudeflow.swarm.hivemind.ledger.task.Tombstone;
-import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

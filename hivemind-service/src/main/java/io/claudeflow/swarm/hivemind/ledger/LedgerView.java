@@ -16,7 +16,7 @@ import io.claudeflow.swarm.mesh.hivemind.DecisionState;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
-import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.claudeflow.swarm.voting.Decision;
 import java.util.Collection;
 import java.util.HashMap;

@@ -100,7 +100,7 @@ class UpgradeVotesTest extends TestLeader {
 
     @Test
     void aScriptIsAskedForItsBallotOnceItsAgentHasANewPod() {
-        send(new HivemindCommand.ProposeDecision("d", "user", "shall we?", List.of(),
+        send(new HivemindCommand.ProposeDecision("d", "user", "shall we?",
                 new DecisionSettings(Map.of("ballot.task", "echo for"))));
         commit();
 

@@ -10,7 +10,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.DeclareAgents;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.RemoveAgents;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SetTopology;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SubmitTask;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.SweepTasks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.TailTasks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.TrustUpdate;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.UpdateTask;
@@ -242,8 +241,6 @@ final class Operator {
         private final Caller caller = new Caller(swarm, host, true);
         private final SimJobs jobs = new SimJobs(swarm, host, pods,
                 command -> caller.ask(command, DEADLINE, _ -> {}));
-        /** Tasks that the sweep has kept. */
-        private final Set<String> listed = new HashSet<>();
         private final Set<String> submitted = new HashSet<>();
         private final Set<String> declaring = new HashSet<>();
         private final List<AckTasks.Ack> acks = new ArrayList<>();
@@ -260,8 +257,7 @@ final class Operator {
         private List<HivemindCommand> all(long asOf) {
             var agents = new ArrayList<>(swarm.agents.stream().map(Operator::declaration).toList());
             agents.addAll(pods.declarations());
-            resources.values().stream().filter(one -> !one.deleted).forEach(one -> listed.add(one.command.taskUid()));
-            return new ArrayList<>(List.of(new DeclareAgents(agents, asOf), new SweepTasks(listed, asOf)));
+            return new ArrayList<>(List.of(new DeclareAgents(agents, asOf)));
         }
 
         private void tell(List<HivemindCommand> commands) {
@@ -270,11 +266,8 @@ final class Operator {
                 // Sends what was changed while the list was being sent.
                 caller.ask(order(), DEADLINE, _ -> {});
                 jobs.tidy();
-                // Deleted since the LIST, so no watch event reports it.
-                resources.values()
-                        .stream()
-                        .filter(one -> one.deleted && listed.contains(one.command.taskUid()))
-                        .forEach(this::cancel);
+                // No watch event reports the resources that were deleted before.
+                resources.values().stream().filter(one -> one.deleted).forEach(this::cancel);
                 resources.values().stream().filter(one -> one.end == null && !one.deleted).forEach(this::submit);
                 tail();
             } else {

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind.sim;
 
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.claudeflow.swarm.mesh.token.TokenVerifier;
-import io.claudeflow.swarm.mesh.token.Trust;
 import java.time.Instant;
 
 /** Tokens with their pod and the time of their creation, verified with a replica's own wall clock. */

@@ -9,11 +9,10 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.Servers;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrames;
-import io.claudeflow.swarm.mesh.agent.v1.AgentGatewayGrpcService;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrames;
 import io.claudeflow.swarm.mesh.grpc.GrpcCalls;
-import io.claudeflow.swarm.mesh.peer.v1.PeerGatewayGrpcService;
+import io.claudeflow.swarm.mesh.grpc.ServedMethods;
 import io.claudeflow.swarm.mesh.peer.v1.PeerHello;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -83,12 +82,12 @@ public final class GrpcAgentTransport implements AgentTransport, JoinGroupTransp
                     "the agent transport has to be started on an event-loop context"));
         }
         var peers = new PeerStreams(context, config);
-        var services = GrpcPorts.service(vertx, AgentGatewayGrpcService.Session, this::accept);
+        var services = GrpcPorts.service(vertx, ServedMethods.SESSION, this::accept);
         var gateway = GrpcPorts.server(vertx, TransportLimits.AGENT_WINDOW, services, config.certificates()::shownOn);
         besides.accept(gateway, services);
         var peer = GrpcPorts.server(vertx, TransportLimits.PEER_WINDOW,
-                GrpcPorts.service(vertx, PeerGatewayGrpcService.Relay, peers::accept)
-                        .callHandler(PeerGatewayGrpcService.JoinGroup,
+                GrpcPorts.service(vertx, ServedMethods.RELAY, peers::accept)
+                        .callHandler(ServedMethods.JOIN_GROUP,
                                 call -> JoinGroupRpc.accept(call, peers, joinRequests)),
                 config.certificates()::demandedOn);
         var now = new Running(context, gateway, peer,

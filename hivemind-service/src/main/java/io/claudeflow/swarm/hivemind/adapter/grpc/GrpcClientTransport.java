@@ -5,10 +5,10 @@ import io.claudeflow.swarm.hivemind.port.ClientTransport;
 import io.claudeflow.swarm.kit.names.ServerAddress;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.grpc.GrpcCalls;
+import io.claudeflow.swarm.mesh.grpc.ServedMethods;
 import io.claudeflow.swarm.mesh.task.v1.ClientFrames;
 import io.claudeflow.swarm.mesh.task.v1.TaskFrame;
 import io.claudeflow.swarm.mesh.task.v1.TaskFrames;
-import io.claudeflow.swarm.mesh.task.v1.TasksGrpcService;
 import io.claudeflow.swarm.mesh.task.v1.Welcome;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
@@ -47,7 +47,7 @@ public final class GrpcClientTransport implements ClientTransport {
 
     /** Adds the clients' service to a gRPC server. */
     public void serve(GrpcServer server) {
-        server.callHandler(TasksGrpcService.Work, this::accept);
+        server.callHandler(ServedMethods.WORK, this::accept);
     }
 
     private void accept(GrpcServerRequest<ClientFrames, TaskFrames> request) {

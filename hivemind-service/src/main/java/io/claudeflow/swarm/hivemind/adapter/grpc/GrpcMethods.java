@@ -1,9 +1,7 @@
 package io.claudeflow.swarm.hivemind.adapter.grpc;
 
 import io.claudeflow.swarm.kit.http.Routes;
-import io.claudeflow.swarm.mesh.agent.v1.AgentGatewayGrpcService;
-import io.claudeflow.swarm.mesh.peer.v1.PeerGatewayGrpcService;
-import io.claudeflow.swarm.mesh.task.v1.TasksGrpcService;
+import io.claudeflow.swarm.mesh.grpc.ServedMethods;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.server.GrpcServer;
@@ -14,8 +12,8 @@ import java.util.stream.Stream;
 /** The gRPC methods of a replica, as routes in Vert.x' metrics. */
 public final class GrpcMethods {
     private static final Set<String> PATHS = Stream
-            .of(AgentGatewayGrpcService.Session, TasksGrpcService.Work, PeerGatewayGrpcService.Relay,
-                    PeerGatewayGrpcService.JoinGroup)
+            .of(ServedMethods.SESSION, ServedMethods.WORK, ServedMethods.RELAY,
+                    ServedMethods.JOIN_GROUP)
             .map(method -> "/" + method.fullMethodName())
             .collect(Collectors.toUnmodifiableSet());
 

@@ -131,7 +131,7 @@ final class RelayCall {
                 }
             }
             default -> {
-                // A frame of a newer release; ignored.
+                // A leader sends no other frames.
             }
         }
     }

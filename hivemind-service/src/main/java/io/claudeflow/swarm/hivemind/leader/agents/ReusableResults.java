@@ -47,12 +47,11 @@ public record ReusableResults(LedgerView view, SharedMemory memory) {
                 .otherwise(cause -> withWarning(report, "the result was not kept for reuse: " + cause.getMessage()));
     }
 
-    /** Null: the agent has not looked for missing rows, because the task has no sources, or because it is of release 0.5.0. */
+    /** Null: the agent has not looked for missing rows, because the task has no sources. */
     private static @Nullable List<String> doubts(Sources reported) {
         return Optional.of(reported)
                 .filter(sources -> sources.getJsonBytes().size() <= ItemSources.MAX_LEDGER_BYTES)
                 .flatMap(sources -> ItemSources.parse(sources.getJson()))
-                .filter(sources -> sources.content() != null)
                 .map(sources -> Objects.requireNonNullElse(sources.doubts(), List.<String>of()))
                 .orElse(null);
     }

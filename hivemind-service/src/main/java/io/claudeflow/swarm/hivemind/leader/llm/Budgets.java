@@ -4,7 +4,6 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
-import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
@@ -84,9 +83,9 @@ final class Budgets {
         });
     }
 
-    private Optional<Budget> cost(Task task, double share, boolean advises, @Nullable CallQuote quote) {
+    private Optional<Budget> cost(Task task, double share, boolean advises, CallQuote quote) {
         var account = account(Account.of(task.uid()), 0);
-        var currency = quote == null ? null : quote.currency();
+        var currency = quote.currency();
         return limit(task, LlmSettings::cost).map(whole -> {
             var spent = account.knownCost();
             var limit = part(whole, share);
@@ -121,10 +120,6 @@ final class Budgets {
             return;
         }
         var quote = call.quote();
-        if (quote == null) {
-            throw new SwarmException(ErrorCode.UNAVAILABLE,
-                    "budget.cost needs a model gateway of this release; try again when the swarm has been updated");
-        }
         if (quote.cost() == null) {
             throw new SwarmException(GatewayProtocol.BUDGET_SPENT,
                     "budget.cost cannot be kept, because the price of the model " + quote.model() + " is not known; "
@@ -155,7 +150,7 @@ final class Budgets {
     /** Likewise, the gateway's quote is raised to the mean of the task's calls of that model. */
     BigDecimal estimatedCost(HivemindCommand.AdmitModelCall call) {
         var quote = call.quote();
-        if (quote == null || quote.cost() == null) {
+        if (quote.cost() == null) {
             return BigDecimal.ZERO;
         }
         return account(Account.of(call.step().taskUid()), 0).models()

@@ -174,7 +174,7 @@ public final class ClientSessionHandler {
                             frame.getSettle().getUpTo()));
                 }
             }
-            case BODY_NOT_SET -> LOG.atDebug().addKeyValue("client", client.stream).log("a frame of a newer release");
+            case BODY_NOT_SET -> LOG.atDebug().addKeyValue("client", client.stream).log("a frame of an unknown type");
         }
     }
 

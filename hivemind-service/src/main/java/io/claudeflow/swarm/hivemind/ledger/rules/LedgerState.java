@@ -24,7 +24,7 @@ import io.claudeflow.swarm.hivemind.ledger.task.Tombstone;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskTransition;
-import io.claudeflow.swarm.mesh.token.Trust;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.claudeflow.swarm.voting.Decision;
 import io.claudeflow.swarm.voting.DecisionTransitions;
 import io.claudeflow.swarm.voting.Voter;

@@ -31,7 +31,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +57,7 @@ class CostLimitTest extends TestLeader {
         return reply;
     }
 
-    private Future<HivemindReply> call(@Nullable CallQuote quote) {
+    private Future<HivemindReply> call(CallQuote quote) {
         return ask(new HivemindCommand.AdmitModelCall(++ids, new StepKey("t", "", 1), "c-coder-a", "p",
                 SwarmBudget.NONE, Instant.EPOCH, Duration.ZERO, 1_000, 0, quote));
     }
@@ -106,10 +105,5 @@ class CostLimitTest extends TestLeader {
     void aModelWithoutAPriceIsRefusedWithTheFix() {
         assertRefused(GatewayProtocol.BUDGET_SPENT, "--price", call(new CallQuote("m", null, CostBasis.DOLLARS)));
         assertRefused(GatewayProtocol.BUDGET_SPENT, "other llm.prices", call(new CallQuote("m", null, null)));
-    }
-
-    @Test
-    void aGatewayThatQuotesNoCostHasToWaitForItsUpdate() {
-        assertRefused(ErrorCode.UNAVAILABLE, "gateway of this release", call(null));
     }
 }

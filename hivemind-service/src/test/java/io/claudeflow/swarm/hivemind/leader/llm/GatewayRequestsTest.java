@@ -16,6 +16,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
@@ -53,7 +54,7 @@ class GatewayRequestsTest extends TestLeader {
 
     private Future<HivemindReply> model(StepKey step, String agent, SwarmBudget budget) {
         return ask(new HivemindCommand.AdmitModelCall(++ids, step, agent, "p", budget, Instant.EPOCH, Duration.ZERO, 0,
-                0, null));
+                0, new CallQuote("m", null, null)));
     }
 
     private Future<HivemindReply> tool(String server, String tool, boolean approve) {

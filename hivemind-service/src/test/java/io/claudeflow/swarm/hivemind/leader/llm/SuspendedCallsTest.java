@@ -17,6 +17,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
+import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
@@ -40,7 +41,7 @@ class SuspendedCallsTest extends PromptFixture {
 
     private Future<HivemindReply> call(long id) {
         return ask(new HivemindCommand.AdmitModelCall(id, STEP, "c-coder-a", "p", SwarmBudget.NONE, Instant.EPOCH,
-                Duration.ZERO, 100, 0, null));
+                Duration.ZERO, 100, 0, new CallQuote("m", null, null)));
     }
 
     private boolean isToldToStopAfter(Duration wait) {

@@ -13,6 +13,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
@@ -54,7 +55,7 @@ class TaskDefaultsTest extends PromptFixture {
         ask(new HivemindCommand.RecordUsage(++ids, "t", new TokenUsage(1, tokens, 0, 0), 0, null, null, false, null))
                 .await();
         return ask(new HivemindCommand.AdmitModelCall(++ids, new StepKey("t", "", 1), "c-coder-a", "p",
-                SwarmBudget.NONE, Instant.EPOCH, Duration.ZERO, 0, 0, null));
+                SwarmBudget.NONE, Instant.EPOCH, Duration.ZERO, 0, 0, new CallQuote("m", null, null)));
     }
 
     @Test

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** What an agent reports about tests, so that the ledger can tell whether a patch is proven. The names are stored. */
 public enum TestFinding {
-    /** The step has reported nothing, as agents of release 0.4.0 do. */
+    /** The step has reported nothing. */
     UNKNOWN,
     /** A candidate's patch changes no test file. */
     NO_TESTS,

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record ArchivedRuns(int format, List<String> subtasks, List<Integer> lastSteps) {
     public static final int FORMAT = 1;
-    /** It is named like a checkpoint, so that no release lists it among the task's artifacts, or prunes it. */
+    /** It is named like a checkpoint, so that the memory neither lists it among the task's artifacts nor prunes it. */
     public static final StoredArchive ARCHIVE = new StoredArchive(StoredArchive.CHECKPOINT + "runs.0", 1, 0, 0, null,
             null);
 

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.mesh.artifact;
 
 /**
- * Where a swarm keeps the files of tasks, and how much room it has for them. {@code GET} of {@link StoredArchive#UPLOADS} answers it;
- * release 0.5.0 answers 404. A figure without a limit is {@link Long#MAX_VALUE}.
+ * Where a swarm keeps the files of tasks, and how much room it has for them. {@code GET} of {@link StoredArchive#UPLOADS} answers it.
+ * A figure without a limit is {@link Long#MAX_VALUE}.
  *
  * @param store          {@link #MEMORY}, {@link #FOLDER} or {@link #S3}
  * @param usedBytes      in the memory, this includes all entries; in S3 it is 0

@@ -4,7 +4,6 @@ import io.claudeflow.swarm.kit.bus.Channel;
 import io.claudeflow.swarm.kit.bus.Topic;
 import java.time.Duration;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The autoscaler's addresses on the event bus. */
 public final class AutoscalerChannels {
@@ -16,9 +15,9 @@ public final class AutoscalerChannels {
 
     public record Load(String clusterUid, LoadSample sample) {}
 
-    /** @param metrics the values of custom metrics that the mesh operator knows, by name; null from an older mesh operator */
+    /** @param metrics the values of custom metrics that the mesh operator knows, by name */
     public record Evaluate(String clusterUid, ScalingPolicy policy, Fleet fleet,
-            @Nullable Map<String, Double> metrics) {}
+            Map<String, Double> metrics) {}
 
     private AutoscalerChannels() {}
 }

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.mesh.autoscaler;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +19,6 @@ import org.jspecify.annotations.Nullable;
 public record LoadSample(int arrived, double mean, int queued, int running, int pendingTasks, int ended, int failed,
         List<Timing> open, List<Timing> ends, Map<String, Integer> agentTypes, Map<String, Queue> queues,
         boolean providerLimited) {
-    public LoadSample {
-        // A hive-mind of an older release sends none.
-        queues = Objects.requireNonNullElse(queues, Map.of());
-    }
 
     /**
      * @param age since it began to wait, at the end of the second

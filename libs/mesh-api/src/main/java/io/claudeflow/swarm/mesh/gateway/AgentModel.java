@@ -32,7 +32,7 @@ public record AgentModel(Choice choice, @Nullable Integer context, @Nullable Str
     public record Choice(String provider, @Nullable String model, ModelApi api, @Nullable String options,
             List<Fallback> fallbacks) {
         public Choice {
-            // Earlier releases send none.
+            // A stored conversation or the pod of an agent may have been written without this field.
             fallbacks = fallbacks == null ? List.of() : List.copyOf(fallbacks);
         }
 

@@ -21,8 +21,7 @@ public record GatewayConfig(Map<String, Provider> providers, List<ToolServer> to
     public GatewayConfig {
         providers = Collections.unmodifiableMap(new TreeMap<>(providers));
         tools = List.copyOf(tools);
-        // Earlier releases send none.
-        languageModels = languageModels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(languageModels));
+        languageModels = Collections.unmodifiableMap(new TreeMap<>(languageModels));
     }
 
     /** The keys of all providers and MCP servers. */
@@ -46,10 +45,9 @@ public record GatewayConfig(Map<String, Provider> providers, List<ToolServer> to
             boolean local, Map<String, ModelApi> models, Map<String, Price> prices, int slots) {
         public Provider {
             headers = Collections.unmodifiableMap(new TreeMap<>(headers));
-            models = models == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(models));
-            prices = prices == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(prices));
+            models = Collections.unmodifiableMap(new TreeMap<>(models));
+            prices = Collections.unmodifiableMap(new TreeMap<>(prices));
         }
-
     }
 
     /**

@@ -5,7 +5,7 @@ import io.claudeflow.swarm.kit.capacity.ByteUsage;
 /**
  * How full one of a swarm's limited resources is.
  *
- * @param resource {@link #LEDGER}, {@link #VOLUME} or {@link #HEAP}; a later release may have more
+ * @param resource {@link #LEDGER}, {@link #VOLUME} or {@link #HEAP}
  * @param subject  how messages name it
  * @param remedy   what a user does to make room, as part of a sentence
  */

@@ -21,7 +21,7 @@ public record DataPiece(Kind kind, String step, int attempt, String digest, long
         /** The archive with what a step has changed in its working directory. */
         CHANGES;
 
-        /** Empty for a kind of a newer release. */
+        /** Empty for an unknown name. */
         public static Optional<Kind> named(String name) {
             return Stream.of(values()).filter(kind -> kind.name().equals(name)).findFirst();
         }

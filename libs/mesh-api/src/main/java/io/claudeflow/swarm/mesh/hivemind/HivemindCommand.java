@@ -76,11 +76,6 @@ public sealed interface HivemindCommand {
             long generation, TaskSpec spec, String traceparent, String submittedBy) implements HivemindCommand {
         /** The prefix of a submitter that the label of a SwarmTask names. Nobody can sign in as such a submitter. */
         public static final String LABELLED = "swarmtasks/";
-
-        public SubmitTask {
-            // Earlier releases send none.
-            submittedBy = submittedBy == null ? "" : submittedBy;
-        }
     }
 
     /**
@@ -118,19 +113,6 @@ public sealed interface HivemindCommand {
 
     /** Cancels a task that is not final. Key: taskUid. Answer: Committed, also when it is final or unknown. */
     record CancelTask(String taskUid, String reason) implements HivemindCommand {}
-
-    /**
-     * Lists all existing tasks of origin KUBERNETES; others are cancelled and removed from the ledger. Rejected as Invalid when the ledger
-     * has more of them than fit into a command, some 100,000; a caller that has read the tail then cancels the missing ones instead.
-     * Answer: Committed.
-     *
-     * @param asOf a sequence number of the ledger, read before the list was made: tasks submitted after it stay
-     */
-    record SweepTasks(Set<String> taskUids, long asOf) implements HivemindCommand {
-        public SweepTasks {
-            taskUids = Set.copyOf(taskUids);
-        }
-    }
 
     /**
      * Reads the states of tasks of origin KUBERNETES that have changed since {@code fromSeq}, and waits up to {@code longest} for the first
@@ -214,41 +196,23 @@ public sealed interface HivemindCommand {
     record SetTopology(Topology topology, List<String> ringOrder, DecisionSettings consensus,
             long generation, SwarmModels models) implements HivemindCommand {
         public SetTopology {
-            // Earlier releases send none.
-            models = models == null ? SwarmModels.NONE : models;
             ringOrder = List.copyOf(ringOrder);
         }
     }
 
     /**
-     * Opens a decision for the agents. Key: the id. Answer: Decision.
+     * Opens a decision in which the agents vote for or against. Key: the id. Answer: Decision.
      *
      * @param id        a UUID in lower case
      * @param creator   the account that creates the decision; only this account may stop it
-     * @param options   the choices; empty: {@code for} or {@code against}
      * @param consensus settings that differ from the cluster's
      */
-    record ProposeDecision(String id, String creator, String question, List<Option> options,
-            DecisionSettings consensus) implements HivemindCommand {
-        public ProposeDecision {
-            options = List.copyOf(options);
-        }
-
-        /** A choice, identified by its name; the content may be empty. */
-        public record Option(String name, String content) {}
-    }
+    record ProposeDecision(String id, String creator, String question, DecisionSettings consensus)
+            implements
+                HivemindCommand {}
 
     /** Reads the state of a decision, or its outcome when that is known within {@code longest}. Answer: Decision. */
     record ReadDecision(String id, Duration longest) implements HivemindCommand {}
-
-    /**
-     * Votes in a decision. Key: ballotId. Answer: Counted.
-     *
-     * @param token  of the agent that votes
-     * @param choice an option, {@code abstain}, or several options in order of preference: {@code b > a}
-     */
-    record Vote(String decisionId, String token, String ballotId, String choice,
-            String reason) implements HivemindCommand {}
 
     /** Reads the current state of the swarm, with all connected agents. Answer: Presence. */
     record ReadPresence() implements HivemindCommand {}
@@ -297,10 +261,10 @@ public sealed interface HivemindCommand {
      * @param hold how long the provider wants no requests, after it has refused this one
      * @param estimate the most tokens that it is expected to use, which count until a RecordUsage with the same id
      * @param slots the most calls that the provider serves at once; 0: no limit
-     * @param quote its cost, which counts for as long as its tokens; null: the gateway is of a release that knows no limit on cost
+     * @param quote its cost, which counts for as long as its tokens
      */
     record AdmitModelCall(long id, StepKey step, String agent, String provider, SwarmBudget budget, Instant since,
-            Duration hold, long estimate, int slots, @Nullable CallQuote quote) implements HivemindCommand {}
+            Duration hold, long estimate, int slots, CallQuote quote) implements HivemindCommand {}
 
     /**
      * Names the admitted calls of one gateway that have not ended. The leader forgets a call that is not named every few seconds. Answer:
@@ -312,8 +276,7 @@ public sealed interface HivemindCommand {
     record ReportCalls(SwarmBudget budget, List<AdmitModelCall> inFlight, long gateway,
             List<Recent> recent) implements HivemindCommand {
         public ReportCalls {
-            // Earlier releases send none.
-            recent = recent == null ? List.of() : List.copyOf(recent);
+            recent = List.copyOf(recent);
         }
 
         /** The calls that were admitted within one second. */

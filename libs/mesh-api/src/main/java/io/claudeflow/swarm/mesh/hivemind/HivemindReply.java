@@ -1,10 +1,8 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
-import io.claudeflow.swarm.mesh.token.Trust;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -55,14 +53,7 @@ public sealed interface HivemindReply {
      * @param model the winner's model; empty: the task names none
      */
     record Evidence(String baseline, String checkOutput, String reason, String proofOutput,
-            String model) implements HivemindReply {
-
-        /** A hive-mind of release 0.4.0 sends no {@code proofOutput}, and one of release 0.5.0 no {@code model}. */
-        public Evidence {
-            proofOutput = Objects.requireNonNullElse(proofOutput, "");
-            model = Objects.requireNonNullElse(model, "");
-        }
-    }
+            String model) implements HivemindReply {}
 
     /** Those of the requested tasks that the ledger has. */
     record FoundTasks(Set<String> taskUids) implements HivemindReply {
@@ -92,11 +83,6 @@ public sealed interface HivemindReply {
      */
     record Artifacts(List<Archive> recorded, List<StepKey> unrecorded,
             List<StepKey> underWay, List<Archive> outvoted) implements HivemindReply {
-        public Artifacts {
-            // Earlier releases send none.
-            outvoted = outvoted == null ? List.of() : outvoted;
-        }
-
         /** @param label names the step for people */
         public record Archive(String label, DataPiece piece) {}
     }
@@ -111,9 +97,6 @@ public sealed interface HivemindReply {
     record BusyAgents(Set<String> agentUids) implements HivemindReply {}
 
     record Decision(DecisionState state) implements HivemindReply {}
-
-    /** The vote is in the ledger. Contains its index within the decision, from 1, and its hash. */
-    record Counted(int index, String hash) implements HivemindReply {}
 
     /** The content of a register; version 0 and an empty value when it was never written. */
     record Register(String value, long version) implements HivemindReply {}

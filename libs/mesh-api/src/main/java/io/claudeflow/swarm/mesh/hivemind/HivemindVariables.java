@@ -16,7 +16,7 @@ public final class HivemindVariables {
     public static final String EPOCH = "epoch";
     public static final String STATE = "state";
     public static final String FOUNDERS = "founders";
-    /** A further file of that ConfigMap: the bytes of {@code spec.hiveMind.databaseSize}. Operators of earlier releases write none. */
+    /** A further file of that ConfigMap: the bytes of {@code spec.hiveMind.databaseSize}. Without it, the volume has no limit. */
     public static final String CLAIM_BYTES = "claimBytes";
 
     /**

@@ -12,7 +12,6 @@ import java.util.Map;
  */
 public record JobAttempt(StepKey step, boolean begun, Map<String, String> variables) {
     public JobAttempt {
-        // Earlier releases send none.
-        variables = variables == null ? Map.of() : Map.copyOf(variables);
+        variables = Map.copyOf(variables);
     }
 }

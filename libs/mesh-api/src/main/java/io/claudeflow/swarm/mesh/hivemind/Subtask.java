@@ -23,7 +23,7 @@ public record Subtask(String name, String script, List<String> dependsOn, @Nulla
         @Nullable String when, List<String> items, int parallelism, boolean optional,
         @Nullable String executor, @Nullable String answer,
         @Nullable String itemsFrom, boolean itemOnly) {
-    /** The condition of a subtask with an empty list of items: false in every release. */
+    /** The condition of a subtask with an empty list of items. It is stored, and is always false. */
     private static final String NO_ITEMS = "size([]) > 0";
 
     public Subtask {

@@ -2,7 +2,6 @@ package io.claudeflow.swarm.mesh.hivemind;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param avoided         some of the agents that are avoided now
  * @param credentials     increases with every change of the credentials; resets with the term
  * @param seq             the ledger's last sequence number; a tail that has read less has something to read
- * @param capacity        the limits at which the leader refuses new work; empty from the leader of an older release
+ * @param capacity        the limits at which the leader refuses new work
  * @param unreachable     the ordinals of the voters that have not answered the leader for ten seconds
  */
 public record SwarmState(String clusterUid, long epoch, long term, int leader, List<Integer> voters,
@@ -29,10 +28,9 @@ public record SwarmState(String clusterUid, long epoch, long term, int leader, L
         voters = List.copyOf(voters);
         connectedByType = Map.copyOf(connectedByType);
         decisions = List.copyOf(decisions);
-        // The leader of an older release sends none.
-        avoided = List.copyOf(Objects.requireNonNullElse(avoided, List.of()));
-        capacity = List.copyOf(Objects.requireNonNullElse(capacity, List.of()));
-        unreachable = List.copyOf(Objects.requireNonNullElse(unreachable, List.of()));
+        avoided = List.copyOf(avoided);
+        capacity = List.copyOf(capacity);
+        unreachable = List.copyOf(unreachable);
     }
 
     /** Without avoided agents. */

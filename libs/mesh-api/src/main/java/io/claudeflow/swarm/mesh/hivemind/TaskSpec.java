@@ -39,14 +39,9 @@ public record TaskSpec(String executor, String script, Map<String, String> param
     public static final String CHECK = "check.task";
 
     public TaskSpec {
-        // Earlier releases send none.
-        llm = Objects.requireNonNullElse(llm, LlmSettings.NONE);
-        artifacts = artifacts == null ? List.of() : List.copyOf(artifacts);
-        referencedVariables = referencedVariables == null ? List.of() : List.copyOf(referencedVariables);
-        agentFields = Objects.requireNonNullElse(agentFields, "");
-        workspace = Objects.requireNonNullElse(workspace, Workspace.NONE);
-        onExit = Objects.requireNonNullElse(onExit, "");
-        warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        artifacts = List.copyOf(artifacts);
+        referencedVariables = List.copyOf(referencedVariables);
+        warnings = List.copyOf(warnings);
         // Sorted, so that equal specs have the same serialised bytes in every JVM.
         parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
         environment = Collections.unmodifiableMap(new TreeMap<>(environment));

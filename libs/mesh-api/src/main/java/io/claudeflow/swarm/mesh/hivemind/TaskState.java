@@ -3,7 +3,6 @@ package io.claudeflow.swarm.mesh.hivemind;
 import io.claudeflow.swarm.mesh.llm.LlmState;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +33,6 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         @Nullable LlmState llm,
         long size, TaskOutput output) {
     public TaskState {
-        // Earlier releases send none.
-        output = Objects.requireNonNullElse(output, TaskOutput.NONE);
         agents = List.copyOf(agents);
         jobs = List.copyOf(jobs);
         subtasks = List.copyOf(subtasks);

@@ -20,7 +20,7 @@ public record TaskVariables(Map<String, String> secrets, Map<String, String> pla
     public TaskVariables {
         secrets = Map.copyOf(secrets);
         plain = Map.copyOf(plain);
-        inputs = inputs == null ? Map.of() : Map.copyOf(inputs);
+        inputs = Map.copyOf(inputs);
     }
 
     /** It names no Secret, so that only the SwarmTask decides what can be read. */

@@ -31,8 +31,7 @@ public record LlmSettings(List<String> tools, List<String> approve, @Nullable St
     public LlmSettings {
         tools = List.copyOf(tools);
         approve = List.copyOf(approve);
-        // Earlier releases send none.
-        models = models == null ? List.of() : List.copyOf(models);
+        models = List.copyOf(models);
         cost = new TaskBudget(null, null, cost).cost();
     }
 

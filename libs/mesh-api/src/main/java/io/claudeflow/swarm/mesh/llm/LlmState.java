@@ -11,9 +11,8 @@ public record LlmState(TokenUsage usage, List<Approval> approvals, List<ModelUsa
         List<DecidedApproval> decided) {
     public LlmState {
         approvals = List.copyOf(approvals);
-        // Earlier releases send none.
-        models = models == null ? List.of() : List.copyOf(models);
-        decided = decided == null ? List.of() : List.copyOf(decided);
+        models = List.copyOf(models);
+        decided = List.copyOf(decided);
     }
 
     /**

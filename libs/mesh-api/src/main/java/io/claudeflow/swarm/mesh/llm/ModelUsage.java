@@ -16,11 +16,6 @@ public record ModelUsage(String model, TokenUsage usage, @Nullable BigDecimal co
     private static final int MAX_MODELS = 16;
     private static final String OTHERS = "(others)";
 
-    public ModelUsage {
-        // Earlier releases send none.
-        basis = basis == null ? CostBasis.NONE : basis;
-    }
-
     /** A copy of the list with this usage added to that of its model. */
     public List<ModelUsage> addedTo(List<ModelUsage> models) {
         var byName = new LinkedHashMap<List<?>, ModelUsage>();

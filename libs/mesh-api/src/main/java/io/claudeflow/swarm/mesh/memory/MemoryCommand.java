@@ -35,12 +35,6 @@ public sealed interface MemoryCommand {
     record KeepForReuse(KeepResult result, List<String> warnings,
             @Nullable List<String> doubts) implements MemoryCommand {}
 
-    /** Lists the tasks that have artifacts. Answer: ArtifactOwners. */
-    record ListArtifactOwners() implements MemoryCommand {}
-
-    /** Begins to delete all artifacts of a task, which is listed until that is done. Answer: Swept. */
-    record DeleteArtifacts(String taskUid) implements MemoryCommand {}
-
     /** Begins to delete what deleted tasks and abandoned uploads have left, unless that is under way. Answer: Swept. */
     record SweepTaskData() implements MemoryCommand {}
 
@@ -64,12 +58,11 @@ public sealed interface MemoryCommand {
      */
     record PruneArtifacts(String taskUid, Set<String> finished) implements MemoryCommand {
         public PruneArtifacts {
-            // Earlier releases send none.
-            finished = finished == null ? Set.of() : Set.copyOf(finished);
+            finished = Set.copyOf(finished);
         }
     }
 
-    /** Keeps these uploads from being deleted while a task starts again. Answer: ArtifactOwners, with those that are gone. */
+    /** Keeps these uploads from being deleted while a task starts again. Answer: ArtifactOwners. */
     record ClaimUploads(List<String> names) implements MemoryCommand {}
 
     /**

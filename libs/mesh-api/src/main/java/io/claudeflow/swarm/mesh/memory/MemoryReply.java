@@ -18,10 +18,10 @@ public sealed interface MemoryReply {
      */
     record Kept(long size, long storedSize, long version, long reads) implements MemoryReply {}
 
-    /** The UIDs of tasks. */
-    record ArtifactOwners(List<String> taskUids) implements MemoryReply {
+    /** The names of the uploads that the memory no longer has. */
+    record ArtifactOwners(List<String> names) implements MemoryReply {
         public ArtifactOwners {
-            taskUids = List.copyOf(taskUids);
+            names = List.copyOf(names);
         }
     }
 

@@ -42,12 +42,12 @@ public sealed interface NeuralReply {
 
     /**
      * @param quantiles for each requested level, one value per step
-     * @param method the method with the largest weight; null from an older release
-     * @param weights the share of each method in the median; null from an older release
+     * @param method the method with the largest weight
+     * @param weights the share of each method in the median
      * @param season its length in steps; null if there is none
      */
-    record Quantiles(String model, int version, Map<Double, float[]> quantiles, @Nullable String method,
-            @Nullable Map<String, Double> weights, @Nullable Integer season) implements NeuralReply {}
+    record Quantiles(String model, int version, Map<Double, float[]> quantiles, String method,
+            Map<String, Double> weights, @Nullable Integer season) implements NeuralReply {}
 
     /** @param assignments by agent, and in the order in which it should do them */
     record Plan(String model, int version, List<Assignment> assignments) implements NeuralReply {}

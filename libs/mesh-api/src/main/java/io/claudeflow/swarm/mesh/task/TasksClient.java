@@ -273,7 +273,7 @@ public final class TasksClient {
                 }
             }
             case WELCOME, REFUSED, BODY_NOT_SET -> {
-                // Handled by the stream, or a frame type of a newer release.
+                // The stream handles these, and unknown frames are ignored.
             }
         }
     }

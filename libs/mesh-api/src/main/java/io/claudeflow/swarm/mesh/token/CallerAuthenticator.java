@@ -3,6 +3,7 @@ package io.claudeflow.swarm.mesh.token;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply.Credentials;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.claudeflow.swarm.mesh.token.TokenVerifier.Verification;
 import java.time.Duration;
 import java.time.Instant;

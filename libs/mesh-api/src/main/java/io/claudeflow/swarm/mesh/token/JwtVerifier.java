@@ -11,6 +11,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.mesh.token;
 
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import java.time.Instant;
 
 /** Verifies tokens and identifies their owners. Fast, no I/O, any thread. */

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.mesh.token;
 
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.claudeflow.swarm.mesh.token.TokenVerifier.Verification;
 import java.util.LinkedHashSet;
 import java.util.Map;

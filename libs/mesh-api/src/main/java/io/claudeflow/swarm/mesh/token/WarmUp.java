@@ -9,6 +9,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.claudeflow.swarm.mesh.token.TokenVerifier.Verification;
 import java.time.Instant;
 import java.util.Date;

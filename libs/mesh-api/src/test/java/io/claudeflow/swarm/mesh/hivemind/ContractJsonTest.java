@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
-import io.claudeflow.swarm.mesh.token.Trust;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,6 @@ class ContractJsonTest {
                 new HivemindCommand.CancelTask("t", "deleted"),
                 new HivemindCommand.RerunTask("t", 2, true, Map.of("known", "g"),
                         new TaskBudget(null, null, BigDecimal.TEN), Map.of("task", "true"), List.of("a.pdf")),
-                new HivemindCommand.SweepTasks(Set.of("t"), Long.MAX_VALUE),
                 new HivemindCommand.TailTasks(3, 100, Duration.ofSeconds(10)),
                 new HivemindCommand.ReadPlacement("t"), new HivemindCommand.CheckHolder("t", "a"),
                 new HivemindCommand.CheckLogWriter("t", "a"),
@@ -59,14 +58,13 @@ class ContractJsonTest {
                 new HivemindCommand.SetMembership(3, 7),
                 new HivemindCommand.SetTopology(Topology.RING, List.of("planner", "executor"), DecisionSettings.NONE, 7,
                         SwarmModels.NONE),
-                new HivemindCommand.ProposeDecision("d", "me", "?",
-                        List.of(new HivemindCommand.ProposeDecision.Option("a", "")), DecisionSettings.NONE),
+                new HivemindCommand.ProposeDecision("d", "me", "?", DecisionSettings.NONE),
                 new HivemindCommand.ReadDecision("d", Duration.ofSeconds(3)),
-                new HivemindCommand.Vote("d", "token", "b", "a", "why"), new HivemindCommand.ReadPresence(),
+                new HivemindCommand.ReadPresence(),
                 new HivemindCommand.CordonAgents(Set.of("u"), Duration.ofSeconds(30)),
                 new HivemindCommand.ReadDurations(), new HivemindCommand.ReadEvidence("t"),
                 new HivemindCommand.AdmitModelCall(1, STEP, "a-0", "p", new SwarmBudget(9L, Duration.ofDays(1), 50),
-                        Instant.EPOCH, Duration.ZERO, 0, 0, null),
+                        Instant.EPOCH, Duration.ZERO, 0, 0, new CallQuote("m", BigDecimal.ONE, "USD")),
                 new HivemindCommand.RecordUsage(1, "t", new TokenUsage(1, 2, 3, 4), 5, null, null, false, null),
                 new HivemindCommand.AdmitToolCall(1, STEP, "a-0", "docs", "delete", "{}", false, true, null),
                 new HivemindCommand.SetCosts("m", Map.of("k", Map.of("a-0", 1.5f)), Duration.ofSeconds(90)),
@@ -102,7 +100,7 @@ class ContractJsonTest {
                 new HivemindReply.Credentials(new Trust("iss", "aud", "ns", "sa", "user", "job", "{}"),
                         Map.of("p", "a-0")),
                 new HivemindReply.Decision(new DecisionState("d", "Closed", "Selected", "a", "1", "Selected.")),
-                new HivemindReply.Counted(1, "h"), new HivemindReply.BusyAgents(Set.of("u")),
+                new HivemindReply.BusyAgents(Set.of("u")),
                 new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
                 new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2),
                 new HivemindReply.CallQueued(), new HivemindReply.Evidence("fails", "ok", "it passed", "", ""),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import io.claudeflow.swarm.mesh.token.TokenVerifier.Verification;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -10,6 +10,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.claudeflow.swarm.mesh.hivemind.Trust;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Map;

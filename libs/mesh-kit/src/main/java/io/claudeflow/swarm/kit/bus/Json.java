@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON format of contracts. Records are written by component, and times in ISO 8601. Sealed interfaces have a property {@code type}
- * with the record's simple name. Unknown properties are ignored, because the next release may add some.
+ * with the record's simple name. Unknown properties are ignored, because stored data and the agents of another release may have others.
  */
 public final class Json {
     public static final JsonMapper MAPPER = JsonMapper.builder()

@@ -42,7 +42,7 @@ final class MemberConfig {
         // The kernel accepts connections for a process however slow that is. If a member's connection has closed and four new ones time
         // out, its pod is gone, and it is removed without the wait for heartbeats.
         config.setProperty("hazelcast.socket.connect.timeout.seconds", "2");
-        // Each member sends heartbeats to all others, so they should be rare. Releases before 0.1.0 need one at least every 5 s.
+        // Each member sends heartbeats to all others, so they should be rare.
         config.setProperty("hazelcast.heartbeat.interval.seconds", "3");
         // Hazelcast replicates its counters (CRDTs) every second by default, but the mesh has none.
         config.getCRDTReplicationConfig().setReplicationPeriodMillis(Integer.MAX_VALUE);

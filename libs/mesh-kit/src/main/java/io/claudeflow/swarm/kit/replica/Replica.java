@@ -84,7 +84,7 @@ final class Replica {
         return response.end();
     }
 
-    /** Any status counts as an answer, because pods of older releases refuse the request. */
+    /** Any status counts as an answer, because it shows that the pod is alive. */
     void ping() {
         if (pinging) {
             return;

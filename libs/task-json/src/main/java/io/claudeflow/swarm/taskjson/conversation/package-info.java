@@ -1,4 +1,4 @@
-/** The stored form of a step's conversation with a model. Agents write it, and the command reads it. It is no public API. Pure. */
+/** The stored form of a step's conversation with a model. Agents write it, and the command reads it. Pure. */
 @NullMarked
 package io.claudeflow.swarm.taskjson.conversation;
 

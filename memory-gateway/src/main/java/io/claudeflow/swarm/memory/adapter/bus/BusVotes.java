@@ -9,7 +9,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Asks the hive-mind's leader. */
@@ -18,7 +17,7 @@ public record BusVotes(Vertx vertx, HivemindLeader hivemind) implements Votes {
     @Override
     public Future<Void> propose(String id, String creator, String question) {
         return hivemind
-                .ask(new HivemindCommand.ProposeDecision(id, creator, question, List.of(), DecisionSettings.NONE),
+                .ask(new HivemindCommand.ProposeDecision(id, creator, question, DecisionSettings.NONE),
                         HivemindReply.Decision.class)
                 .mapEmpty();
     }

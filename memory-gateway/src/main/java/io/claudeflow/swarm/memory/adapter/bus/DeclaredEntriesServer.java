@@ -90,8 +90,6 @@ public final class DeclaredEntriesServer {
             case MemoryCommand.KeepForReuse reuse -> results.keep(reuse)
                     .map(kept -> new MemoryReply.Kept(kept.entry().value().size(), kept.size(), kept.version(), 0));
             case MemoryCommand.SweepEntries(var uids) -> entries.sweep(uids).map(MemoryReply.Swept::new);
-            case MemoryCommand.ListArtifactOwners() -> data.artifacts().owners().map(MemoryReply.ArtifactOwners::new);
-            case MemoryCommand.DeleteArtifacts(var uid) -> inBackground(data.artifacts().delete(uid));
             case MemoryCommand.SweepTaskData() -> inBackground(data.sweep().round());
             case MemoryCommand.PruneArtifacts(var uid, var finished) ->
                 data.recorded().prune(uid, finished).map(MemoryReply.Swept::new);

@@ -1,4 +1,4 @@
-package io.claudeflow.swarm.mesh.token;
+package io.claudeflow.swarm.mesh.hivemind;
 
 /**
  * The trusted issuer of tokens, and the accepted accounts.
