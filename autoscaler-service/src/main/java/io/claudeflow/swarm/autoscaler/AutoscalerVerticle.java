@@ -75,8 +75,8 @@ public final class AutoscalerVerticle extends ServiceVerticle {
 
         steps.staysReady()
                 .server("monitoring", monitoring::listen)
-                .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
-                .step("hive-mind", hivemind::start, _ -> hivemind.stop())
+                .consumer("credentials", credentials::start, callers::known)
+                .consumer("hive-mind", hivemind::start)
                 .step("bus", busApi::start, _ -> busApi.stop())
                 .step("prometheus", Future::succeededFuture, _ -> prometheus.close())
                 .every("sources", Duration.ofSeconds(Forecaster.STEP), () -> busApi.policy().ifPresent(policy -> {

@@ -70,7 +70,7 @@ class AutoscalerIT {
                 folder));
         vertx.deployVerticle(service).await();
         bus.publish(HivemindChannels.STATE, new SwarmState(UID, 1, 1, 0, List.of(0), null, 0, Map.of(), 0, 0,
-                SwarmState.Drain.NONE, List.of(), 1, 0));
+                SwarmState.Drain.NONE, List.of(), 1, 0, List.of(), List.of(), List.of()));
         Awaitility.await().until(() -> service.health().ready());
         assertEquals(503, send("PUT", "/v1/metrics/mine", "5").statusCode(), "no policy is known yet");
         assertThrows(SwarmException.class, this::decide, "no load has been heard yet");

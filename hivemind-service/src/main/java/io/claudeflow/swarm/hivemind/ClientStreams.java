@@ -65,8 +65,8 @@ final class ClientStreams {
     }
 
     void addTo(StartupSteps steps) {
-        steps.step("credentials", credentials::start, _ -> credentials.stop())
-                .step("topics", topics::start, _ -> topics.stop());
+        steps.consumer("credentials", credentials::start)
+                .consumer("topics", topics::start);
         if (config.bridge().tcp()) {
             steps.step("tcp bridge", () -> tcp.start(config.host(), config.certificates()), _ -> tcp.stop());
         }

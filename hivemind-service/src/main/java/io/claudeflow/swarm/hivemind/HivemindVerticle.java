@@ -97,13 +97,13 @@ public final class HivemindVerticle extends ServiceVerticle {
                 .server("monitoring", monitoring::listen)
                 .step("http", Future::succeededFuture, _ -> http.stop())
                 .step("agent gateway", transport::start, transport::stop)
-                .step("backups", backups::start, _ -> backups.stop())
+                .consumer("backups", backups::start)
                 .step("restore", backup::prepare, _ -> Future.succeededFuture())
                 .step("ledger", () -> raft.start(coordinator),
                         deadline -> raft.stop(deadline).onComplete(_ -> coordinator.stop()),
                         () -> coordinator.ready() && raft.caughtUp())
                 .step("clock", Future::succeededFuture, _ -> stopClock())
-                .step("bus", () -> bus.start(coordinator::role), _ -> bus.stop())
+                .consumer("bus", () -> bus.start(coordinator::role))
                 .step("warm-up", () -> warmUp(config), _ -> Future.succeededFuture());
         streams.addTo(steps);
     }

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
@@ -59,7 +60,7 @@ final class LeaderWarmup {
         travel(new HivemindReply.Submitted(HivemindReply.Submitted.Outcome.ACCEPTED, 1), HivemindReply.class);
         travel(new HivemindReply.TaskPage(List.of(task()), List.of(), 1), HivemindReply.class);
         var state = new SwarmState(NAME, 1, 1, 0, List.of(0), NAME, 0, Map.of(NAME, 1), 0, 0, SwarmState.Drain.NONE,
-                List.of(), 1, 1);
+                List.of(), 1, 1, List.of(), List.of(), List.of());
         travel(state, SwarmState.class);
         travel(new HivemindReply.Presence(state, Set.of(NAME), Set.of()), HivemindReply.class);
     }
@@ -68,7 +69,7 @@ final class LeaderWarmup {
         var then = Instant.EPOCH;
         return new TaskState(NAME, TaskOrigin.KUBERNETES, NAME, NAME, 1, 1, TaskPhase.RUNNING, 1, List.of(NAME), 1,
                 NAME, then, then, null, null, null, false, null, null, CheckpointInfo.NOTHING, List.of(), List.of(),
-                List.of(new TaskTransition(1, then, NAME, NAME, 1, NAME)));
+                List.of(new TaskTransition(1, then, NAME, NAME, 1, NAME)), null, null, null, null, 0, TaskOutput.NONE);
     }
 
     private static void entry() {

@@ -134,17 +134,17 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
                 .step("tracing", Future::succeededFuture, _ -> config.tracer().close())
                 .server("monitoring", monitoring::listen)
                 .step("keys", keys::start, _ -> keys.stop())
-                .step("ledger", hivemind::start, _ -> hivemind.stop())
+                .consumer("ledger", hivemind::start)
                 .step("store", store::start, _ -> store.stop(), store::connected)
                 .step("writes", probe::start, _ -> probe.stop(), probe::succeeds)
-                .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
+                .consumer("credentials", credentials::start, callers::known)
                 .step("quotas", new QuotaExchange(context, bus, config.clusterUid(), quotas)::start,
                         _ -> Future.succeededFuture())
                 .step("http", () -> http.start(config.host(), MeshPorts.MEMORY, config.certificates()),
                         deadline -> draining.stop(deadline.dividedBy(2)))
-                .step("operator", operator::start, _ -> operator.stop())
-                .step("backups", () -> bus.subscribe(BackupChannels.RESTORED, _ -> rotation.again())
-                        .compose(_ -> backups.start()), _ -> backups.stop())
+                .consumer("operator", operator::start)
+                .consumer("backups", () -> bus.subscribe(BackupChannels.RESTORED, _ -> rotation.again())
+                        .compose(_ -> backups.start()))
                 .step("survey", survey::start, _ -> survey.stop())
                 .step("rotation", rotation::start, _ -> rotation.stop());
         if (folder != null) {

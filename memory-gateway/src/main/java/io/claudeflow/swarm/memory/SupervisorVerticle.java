@@ -26,7 +26,7 @@ final class SupervisorVerticle extends ServiceVerticle {
         var monitoring = new MonitoringServer(vertx, config.address(), config.monitoringPort(), this::health,
                 new Metrics(List.of()));
         steps.server("monitoring", monitoring::listen)
-                .step("ledger", hivemind::start, _ -> hivemind.stop())
+                .consumer("ledger", hivemind::start)
                 .step("copy", supervision::start, _ -> supervision.stop(), supervision::ready);
     }
 }

@@ -105,7 +105,7 @@ final class TestGateway implements AutoCloseable {
     /** Publishes that the credentials have changed. */
     void publish() {
         bus.publish(HivemindChannels.STATE, new SwarmState(UID, 1, 1, 0, List.of(0), null, 0, Map.of(), 0, 0,
-                SwarmState.Drain.NONE, List.of(), ++changes, 0));
+                SwarmState.Drain.NONE, List.of(), ++changes, 0, List.of(), List.of(), List.of()));
     }
 
     void awaitReady() {

@@ -101,8 +101,8 @@ public final class ModelGatewayVerticle extends ServiceVerticle {
         steps.staysReady()
                 .step("tracing", Future::succeededFuture, _ -> tracer.close())
                 .server("monitoring", monitoring::listen)
-                .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
-                .step("hive-mind", hivemind::start, _ -> hivemind.stop())
+                .consumer("credentials", credentials::start, callers::known)
+                .consumer("hive-mind", hivemind::start)
                 .step("providers", () -> refresh.get().mapEmpty(), _ -> gateway.close())
                 // It stops after the server, because the calls that drain are still in flight.
                 .every("refresh", ModelGateway.REFRESH,

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.mesh.llm.CostBasis;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class CostTest {
             var quote = Objects.requireNonNull(gateway.admitted.getLast().quote());
             assertEquals(1, Objects.requireNonNull(quote.cost()).doubleValue(), 0.001);
 
-            gateway.choice = new AgentModel.Choice("p", "gpt-5", ModelApi.CHAT, null);
+            gateway.choice = new AgentModel.Choice("p", "gpt-5", ModelApi.CHAT, null, List.of());
             gateway.answer(200, "{}");
             gateway.chat().join();
             assertNull(Objects.requireNonNull(gateway.admitted.getLast().quote()).cost());

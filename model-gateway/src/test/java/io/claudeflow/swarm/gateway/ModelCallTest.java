@@ -91,13 +91,13 @@ class ModelCallTest {
 
         assertEquals("the provider 127.0.0.1 limits the rate of calls", reason.join());
         gateway.answer(200, ANSWER);
-        gateway.admission = new HivemindReply.CallAdmitted("task", 0, 0);
+        gateway.admission = new HivemindReply.CallAdmitted("task", 0, 0, null);
         assertEquals(ANSWER, answer.await().toString());
     }
 
     @Test
     void claudeHasRoomToThinkWithoutReservingItInTheBudget() {
-        gateway.choice = new AgentModel.Choice("p", "small", ModelApi.MESSAGES, null);
+        gateway.choice = new AgentModel.Choice("p", "small", ModelApi.MESSAGES, null, List.of());
         gateway.answer(200, ANSWER);
         gateway.post(gateway.url, "/messages", "{'messages': []}").join();
 

@@ -58,7 +58,7 @@ class ProvidersTest {
 
     @Test
     void aMissingVersionAndTheKeysOneHeaderAreFoundAndRemembered() {
-        gateway.choice = new AgentModel.Choice("second", "small", ModelApi.MESSAGES, null);
+        gateway.choice = new AgentModel.Choice("second", "small", ModelApi.MESSAGES, null, List.of());
         Stream.of(404, 401, 200, 200).forEach(status -> gateway.answer(status, ANSWER));
         assertEquals(List.of(200, 200),
                 List.of(send("/messages", "{}").statusCode(), send("/messages", "{}").statusCode()));
@@ -73,7 +73,7 @@ class ProvidersTest {
 
     @Test
     void anUnknownModelIsNotReportedAsAWrongPath() {
-        gateway.choice = new AgentModel.Choice("second", "small", ModelApi.CHAT, null);
+        gateway.choice = new AgentModel.Choice("second", "small", ModelApi.CHAT, null, List.of());
         gateway.answer(404, "no such deployment");
         gateway.answer(404, "no such path");
         assertEquals("no such deployment", gateway.chat().join().body());
@@ -97,10 +97,10 @@ class ProvidersTest {
 
     @Test
     void aConversationStaysWithItsProvider() {
-        gateway.began = new AgentModel.Choice("second", "first", ModelApi.MESSAGES, null);
+        gateway.began = new AgentModel.Choice("second", "first", ModelApi.MESSAGES, null, List.of());
         gateway.answer(200, ANSWER);
         send("/messages", "{}");
-        gateway.began = new AgentModel.Choice("removed", "first", ModelApi.MESSAGES, null);
+        gateway.began = new AgentModel.Choice("removed", "first", ModelApi.MESSAGES, null, List.of());
         assertTrue(send("/messages", "{}").body().contains("retry --all"));
         assertEquals(List.of("/anthropic/messages"), paths());
     }

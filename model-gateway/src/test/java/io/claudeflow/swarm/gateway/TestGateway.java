@@ -68,10 +68,10 @@ public final class TestGateway implements AutoCloseable {
     public final List<TokenUsage> recorded = new CopyOnWriteArrayList<>();
     public final List<HivemindCommand.AdmitModelCall> admitted = new CopyOnWriteArrayList<>();
     public volatile @Nullable SwarmException refusal;
-    public volatile HivemindReply admission = new HivemindReply.CallAdmitted("task", 0, 0);
+    public volatile HivemindReply admission = new HivemindReply.CallAdmitted("task", 0, 0, null);
     public final ModelGatewayVerticle service;
     public final List<HivemindCommand.RecordUsage> ended = new CopyOnWriteArrayList<>();
-    public volatile AgentModel.Choice choice = new AgentModel.Choice("p", "small", ModelApi.CHAT, null);
+    public volatile AgentModel.Choice choice = new AgentModel.Choice("p", "small", ModelApi.CHAT, null, List.of());
     public volatile AgentModel.@Nullable Choice began;
     public volatile String models = "{'data': [{'id': 'small:latest'}]}";
     public volatile NeuralReply.ModelStatus status = new NeuralReply.ModelStatus(NeuralReply.ModelState.LOADING, "");
@@ -130,7 +130,7 @@ public final class TestGateway implements AutoCloseable {
         bus.subscribe(NeuralChannels.EVENTS, event -> status = ((NeuralEvent.ProviderStatus) event).status()).await();
         vertx.deployVerticle(service).await();
         bus.publish(HivemindChannels.STATE, new SwarmState("uid", 1, 1, 0, List.of(0), null, 0, Map.of(), 0, 0,
-                SwarmState.Drain.NONE, List.of(), 1, 0));
+                SwarmState.Drain.NONE, List.of(), 1, 0, List.of(), List.of(), List.of()));
         Awaitility.await().until(() -> service.health().ready());
     }
 

@@ -150,12 +150,12 @@ public final class NeuralVerticle extends ServiceVerticle {
                     List.of(peers, trainers, loaders, workers, embedders, runners).forEach(WorkerPool::close);
                     return true;
                 }, false).mapEmpty())
-                .step("credentials", credentials::start, _ -> credentials.stop(), callers::known)
-                .step("hive-mind", hivemind::start, _ -> hivemind.stop())
-                .step("replica", () -> replica.start(replicas, config.ordinal(), primary::answer), _ -> replica.stop())
-                .step("backups", backups::start, _ -> backups.stop())
-                .step("models", () -> busApi.start(replica.caughtUp()), _ -> busApi.stop(), models::declared)
-                .step("load", monitor::start, _ -> monitor.stop())
+                .consumer("credentials", credentials::start, callers::known)
+                .consumer("hive-mind", hivemind::start)
+                .consumer("replica", () -> replica.start(replicas, config.ordinal(), primary::answer))
+                .consumer("backups", backups::start)
+                .consumer("models", () -> busApi.start(replica.caughtUp()), models::declared)
+                .consumer("load", monitor::start)
                 .every("history", LoadHistory.STEP, () -> {
                     inference.sweep();
                     history.step();
@@ -174,5 +174,4 @@ public final class NeuralVerticle extends ServiceVerticle {
                     return Future.succeededFuture();
                 }, _ -> Future.succeededFuture());
     }
-
 }

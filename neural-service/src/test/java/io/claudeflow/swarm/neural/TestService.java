@@ -125,7 +125,7 @@ final class TestService implements AutoCloseable {
 
     static SwarmState state(int queued) {
         return new SwarmState(UID, 1, 1, 0, List.of(0), null, 0, Map.of(), queued, 0, SwarmState.Drain.NONE, List.of(),
-                1, 0);
+                1, 0, List.of(), List.of(), List.of());
     }
 
     static String agent(String name) {

@@ -67,7 +67,7 @@ public final class BackupVerticle extends ServiceVerticle {
         steps.step("threads", Future::succeededFuture,
                 _ -> threads.run(context, worker::close).andThen(_ -> threads.close()))
                 .server("monitoring", monitoring::listen)
-                .step("hive-mind", hivemind::start, _ -> hivemind.stop())
+                .consumer("hive-mind", hivemind::start)
                 .step("worker", () -> threads.run(context, () -> worker.start(threads)), _ -> Future.succeededFuture())
                 .step("orders", () -> bus.serve(BackupChannels.POD, (order, _) -> order.clusterUid().equals(uid)
                         ? Future.succeededFuture(worker.take(order))

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.JobAttempt;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
+import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
@@ -128,7 +129,7 @@ final class FakeHivemind {
                 before.generation(), seq, before.phase(), before.attempts(), before.agents(), percent, "at " + percent,
                 before.submittedAt(), before.startedAt(), before.finishedAt(), before.exitCode(), before.result(),
                 false, before.reason(), before.message(), before.saved(), before.jobs(), before.subtasks(),
-                before.transitions()));
+                before.transitions(), null, null, null, null, 0, TaskOutput.NONE));
     }
 
     /** The last attempt ends. */
@@ -161,7 +162,7 @@ final class FakeHivemind {
                 seq, phase, attempts, doing, before.progressPercent(), before.progressMessage(), before.submittedAt(),
                 before.startedAt() == null && phase != TaskPhase.CANCELLED ? now : before.startedAt(),
                 phase.terminal() ? now : null, exitCode, result, false, reason, phase.terminal() ? sentence : null,
-                before.saved(), before.jobs(), before.subtasks(), transitions);
+                before.saved(), before.jobs(), before.subtasks(), transitions, null, null, null, null, 0, TaskOutput.NONE);
     }
 
     private void wake() {
@@ -180,7 +181,7 @@ final class FakeHivemind {
             voters.add(i);
         }
         return new SwarmState(clusterUid, EPOCH, term, leader, voters, queen(), presence, byType, 0, 0, drain,
-                decisions, 0, seq);
+                decisions, 0, seq, List.of(), List.of(), List.of());
     }
 
     private @Nullable String queen() {

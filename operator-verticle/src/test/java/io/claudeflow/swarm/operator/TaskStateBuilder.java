@@ -3,6 +3,7 @@ package io.claudeflow.swarm.operator;
 import io.claudeflow.swarm.mesh.hivemind.CheckpointInfo;
 import io.claudeflow.swarm.mesh.hivemind.JobAttempt;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskState;
 import java.time.Instant;
@@ -86,6 +87,6 @@ public final class TaskStateBuilder {
     public TaskState build() {
         return new TaskState(uid, TaskOrigin.KUBERNETES, namespace, name, generation, seq, phase, attempts, agents,
                 progress, null, Instant.EPOCH, startedAt, finishedAt, exitCode, result, false, reason, null,
-                CheckpointInfo.NOTHING, jobs, List.of(), List.of());
+                CheckpointInfo.NOTHING, jobs, List.of(), List.of(), null, null, null, null, 0, TaskOutput.NONE);
     }
 }

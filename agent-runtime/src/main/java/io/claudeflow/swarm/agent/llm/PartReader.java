@@ -149,7 +149,7 @@ public final class PartReader {
             try {
                 var reply = ask(input, from, to, notes);
                 if (!reply.incomplete()) {
-                    var part = new Entry.Part(source, from, to, input.label(from, to), reply.text().strip());
+                    var part = new Entry.Part(source, from, to, input.label(from, to), reply.text().strip(), null);
                     conversation.add(part);
                     host.finished(part);
                     from = to;

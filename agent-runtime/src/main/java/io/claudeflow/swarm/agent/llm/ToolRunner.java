@@ -118,7 +118,7 @@ final class ToolRunner {
     }
 
     private Optional<Pause> finish(int index, String output, boolean error) {
-        conversation.add(new Entry.Called(index, output, error));
+        conversation.add(new Entry.Called(index, output, error, null));
         return Optional.empty();
     }
 

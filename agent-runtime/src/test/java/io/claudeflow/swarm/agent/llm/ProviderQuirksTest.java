@@ -173,7 +173,7 @@ class ProviderQuirksTest {
         }
         var conversation = new Conversation(world, null);
         conversation.add(new Entry.Prompt(api, "", "rule ".repeat(900) + PromptData.block(PromptData.ITEM, "a.txt"),
-                new AgentModel.Choice("p", model, api, null)));
+                new AgentModel.Choice("p", model, api, null, List.of())));
         new Turns(conversation, world, null, null, false).next(List.of(), null);
         var first = world.requests.getFirst();
         assertEquals(List.of(marks, marks),

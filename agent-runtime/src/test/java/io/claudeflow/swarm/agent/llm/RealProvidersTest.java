@@ -118,7 +118,7 @@ class RealProvidersTest {
 
     @Test
     void aPlainQuestionHasNoSystemPrompt() {
-        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null), null, null, List.of(),
+        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null, List.of()), null, null, List.of(),
                 null);
         assertEquals("",
                 Prompts.of(model, "specialist", "What is the capital of France?", Map.of(), null,
@@ -151,7 +151,7 @@ class RealProvidersTest {
     void claudeCachesWhatItemsShare(ModelApi api, String model, int marks) {
         var world = new World(">read a", "done");
         world.api = api;
-        world.choice = new AgentModel.Choice("p", model, api, null);
+        world.choice = new AgentModel.Choice("p", model, api, null, List.of());
         world.task = "rule ".repeat(900) + PromptData.block(PromptData.ITEM, "a.txt");
         world.run();
         assertEquals(List.of("rule ".repeat(900), "a").subList(0, marks),
@@ -167,7 +167,7 @@ class RealProvidersTest {
     void onlyCutsInARowCountAndOnlyOurLimitGrows(String options, String limits) {
         var world = new World("CUT", "CUT", ">read a", "CUT", "CUT", "done");
         world.api = ModelApi.MESSAGES;
-        world.choice = new AgentModel.Choice("p", null, world.api, options);
+        world.choice = new AgentModel.Choice("p", null, world.api, options, List.of());
         assertEquals("done", world.run());
         assertEquals(limits,
                 world.requests.stream().map(request -> request.path("max_tokens").asInt()).toList().toString());

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** How a step ends whose model the gateway does not know. */
 class UnknownModelTest {
-    private static final AgentModel OWN = Fixtures.agentModel(new AgentModel.Choice("p", "own", ModelApi.CHAT, null),
+    private static final AgentModel OWN = Fixtures.agentModel(new AgentModel.Choice("p", "own", ModelApi.CHAT, null, List.of()),
             null,
             "Be brief.", List.of(), null);
     private static final Model.Answer UNKNOWN = new Model.Answer(404, "{\"error\": {\"message\": \"it has strong\"}}",
@@ -44,7 +44,7 @@ class UnknownModelTest {
 
     @Test
     void itWaitsForAGatewayThatIsBeingReplaced() {
-        var cheap = new AgentModel.Choice("q", "cheap", ModelApi.MESSAGES, null);
+        var cheap = new AgentModel.Choice("q", "cheap", ModelApi.MESSAGES, null, List.of());
         answers.addAll(List.of(UNKNOWN,
                 new Model.Answer(200, Json.write(new AgentModel(cheap, 4_096, null, List.of(), null, true)), 0)));
 

@@ -15,7 +15,7 @@ import java.util.Map;
 public final class FakeHivemind {
     private static final long STATE_MS = 1_000;
     private static final SwarmState STATE = new SwarmState(Layout.UID, 1, 1, 0, List.of(0), null, 0, Map.of(), 0, 0,
-            SwarmState.Drain.NONE, List.of(), 1, 0);
+            SwarmState.Drain.NONE, List.of(), 1, 0, List.of(), List.of(), List.of());
 
     private FakeHivemind() {}
 

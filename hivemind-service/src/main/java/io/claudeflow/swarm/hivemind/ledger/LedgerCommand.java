@@ -173,13 +173,8 @@ public sealed interface LedgerCommand {
             @Nullable TaskBudget budget)
             implements
                 LedgerCommand {
-        /** The budget stays. */
-        public Update(String taskUid, long generation, boolean suspend, int priority, @Nullable TaskSpec spec) {
-            this(taskUid, generation, suspend, priority, spec, null);
-        }
-
         public Update(String taskUid, long generation, boolean suspend, int priority) {
-            this(taskUid, generation, suspend, priority, null);
+            this(taskUid, generation, suspend, priority, null, null);
         }
     }
 
@@ -216,7 +211,6 @@ public sealed interface LedgerCommand {
         public TaskSpec applyTo(TaskSpec spec) {
             return TaskScripts.corrected(spec, corrections).withParameters(parameters);
         }
-
     }
 
     /** The items that the leader has read from a result, for a subtask whose condition holds. There is at least one. */
@@ -273,12 +267,7 @@ public sealed interface LedgerCommand {
 
     /** Adds a call of a language model to the accounts of its task and of the swarm, whose count begins again in a later period. */
     record CountUsage(long id, String taskUid, TokenUsage usage, long period,
-            List<ModelUsage> models) implements LedgerCommand {
-        /** For an unknown model. */
-        public CountUsage(long id, String taskUid, TokenUsage usage, long period) {
-            this(id, taskUid, usage, period, List.of());
-        }
-    }
+            List<ModelUsage> models) implements LedgerCommand {}
 
     /** The step waits for a person's approval of a call or, if there are any, for the awaited tasks. Result: Verdict. */
     record PauseStep(StepKey step, String agentUid, LlmState.Approval call,

@@ -37,13 +37,6 @@ public record LedgerImage(Header header, List<Agent> agents, List<Task> tasks, L
         registers = List.copyOf(registers);
     }
 
-    /** For a ledger that knows nothing of language models. */
-    public LedgerImage(Header header, List<Agent> agents, List<Task> tasks, List<Tombstone> tombstones,
-            List<ClientSession> clients, DecisionsImage decisions, List<RunHistory> histories,
-            List<Register> registers) {
-        this(header, agents, tasks, tombstones, clients, decisions, histories, registers, LlmImage.NONE);
-    }
-
     /**
      * The single values of an image.
      *
@@ -65,6 +58,6 @@ public record LedgerImage(Header header, List<Agent> agents, List<Task> tasks, L
     public static LedgerImage empty(long epoch) {
         return new LedgerImage(new Header(epoch, 0, 0, 0, 0, 5_000, RetryBudget.FULL, null, null, null,
                 SwarmSettings.NONE, TaskTotals.NONE),
-                List.of(), List.of(), List.of(), List.of(), DecisionsImage.NONE, List.of(), List.of());
+                List.of(), List.of(), List.of(), List.of(), DecisionsImage.NONE, List.of(), List.of(), LlmImage.NONE);
     }
 }

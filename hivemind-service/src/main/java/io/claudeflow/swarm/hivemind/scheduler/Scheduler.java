@@ -62,12 +62,11 @@ public final class Scheduler {
         workers = new Workers(cluster, ready);
     }
 
-    /** Adds an agent without slots for conversations, or replaces it if it is known; it can get steps from now on. */
-    public void join(Agent agent, Assignment assignment, int used, PlacementPreference place) {
-        join(agent, assignment, used, new Load(0, 0), place);
-    }
-
-    /** @param conversations if they have no places, they take the others */
+    /**
+     * Adds an agent, or replaces it if it is known; it can get steps from now on.
+     *
+     * @param conversations if they have no places, they take the others
+     */
     public void join(Agent agent, Assignment assignment, int used, Load conversations, PlacementPreference place) {
         workers.join(agent, assignment, used, conversations, place);
     }

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
 import io.claudeflow.swarm.hivemind.ledger.client.ClientSession;
+import io.claudeflow.swarm.hivemind.ledger.llm.LlmImage;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
@@ -178,7 +179,7 @@ final class GoldenSamples {
     static LedgerEntry entry3() {
         var commands = new ArrayList<>(entry2().commands());
         commands.add(new LedgerCommand.WriteRegister("memory.leader", 4, "pod-1"));
-        commands.add(new LedgerCommand.Update("task-1", 6, false, 70, spec2(StepPlace.AGENT)));
+        commands.add(new LedgerCommand.Update("task-1", 6, false, 70, spec2(StepPlace.AGENT), null));
         return new LedgerEntry(3, 6, 1_000, 2_000, -3, commands);
     }
 
@@ -228,11 +229,11 @@ final class GoldenSamples {
 
     static LedgerImage image1() {
         var tasks = new ArrayList<Task>();
-        var birth = new Task.Birth(3, Instant.ofEpochMilli(4), 0, Step.NEVER);
+        var birth = new Task.Birth(3, Instant.ofEpochMilli(4), 0, Step.NEVER, null);
         var saved = new Step.Checkpoint(2, Blob.of(new byte[]{9}), Instant.EPOCH);
         for (var phase : List.of(StepPhase.WAITING, StepPhase.BACKOFF, StepPhase.ASSIGNED, StepPhase.RUNNING,
                 StepPhase.CANCELLING, StepPhase.FINISHED)) {
-            tasks.add(open(ABOUT, birth, phase, 0, new Step.Work(saved, Step.NEVER, 0), false,
+            tasks.add(open(ABOUT, birth, phase, 0, new Step.Work(saved, Step.NEVER, 0, List.of(), null), false,
                     new Task.TerminationRequest(Task.TerminationRequest.Kind.FORGET, "why")));
         }
         tasks.addAll(ended(birth));
@@ -243,20 +244,20 @@ final class GoldenSamples {
 
     static LedgerImage image2() {
         var tasks = new ArrayList<Task>();
-        var birth = new Task.Birth(3, Instant.ofEpochMilli(4), 5, 600);
+        var birth = new Task.Birth(3, Instant.ofEpochMilli(4), 5, 600, null);
         var about = about("somebody", spec2(StepPlace.JOB));
         var saved = new Step.Checkpoint(2, Blob.of(new byte[]{9}), Instant.ofEpochMilli(77));
         for (var phase : EnumSet.allOf(StepPhase.class)) {
-            tasks.add(open(about, birth, phase, 2, new Step.Work(saved, 55, 44), true, null));
+            tasks.add(open(about, birth, phase, 2, new Step.Work(saved, 55, 44, List.of(), null), true, null));
         }
         for (var kind : EnumSet.complementOf(EnumSet.of(Task.TerminationRequest.Kind.RESTORED))) {
-            tasks.add(open(about, birth, StepPhase.CANCELLING, 1, new Step.Work(null, Step.NEVER, 3), false,
+            tasks.add(open(about, birth, StepPhase.CANCELLING, 1, new Step.Work(null, Step.NEVER, 3, List.of(), null), false,
                     new Task.TerminationRequest(kind, "why")));
         }
         for (var kind : Step.End.Kind.values()) {
-            var step = new Step("sub/b", StepPhase.FINISHED, new Step.Count(1, 1, 0, 0), Step.NEVER, ASSIGNMENT, null,
-                    new Step.Work(null, Step.NEVER, 0), Instant.ofEpochMilli(5), 0,
-                    new Step.End(kind, kind == Step.End.Kind.COMPLETED ? "42" : null, true, "said"));
+            var step = new Step("sub/b", StepPhase.FINISHED, new Step.Count(1, 1, 0, 0, false), Step.NEVER, ASSIGNMENT, null,
+                    new Step.Work(null, Step.NEVER, 0, List.of(), null), Instant.ofEpochMilli(5), 0,
+                    new Step.End(kind, kind == Step.End.Kind.COMPLETED ? "42" : null, true, "said"), null, null);
             tasks.add(new Task(about, birth, 7, List.of(step), false, null, null, List.of()));
         }
         tasks.addAll(ended(birth));
@@ -271,20 +272,20 @@ final class GoldenSamples {
     static LedgerImage image3() {
         var image = image2();
         return new LedgerImage(image.header(), image.agents(), image.tasks(), image.tombstones(), image.clients(),
-                image.decisions(), image.histories(), List.of(new Register("memory.leader", "pod-1", 5)));
+                image.decisions(), image.histories(), List.of(new Register("memory.leader", "pod-1", 5)), LlmImage.NONE);
     }
 
     private static Task open(Task.About about, Task.Birth birth, StepPhase phase, int resumed, Step.Work work,
             boolean suspended, Task.@Nullable TerminationRequest termination) {
-        var step = new Step("", phase, new Step.Count(3, 2, 1, resumed), 99, ASSIGNMENT, new Step.Progress(40, "on"),
-                work, Instant.ofEpochMilli(5), 1, null);
+        var step = new Step("", phase, new Step.Count(3, 2, 1, resumed, false), 99, ASSIGNMENT, new Step.Progress(40, "on"),
+                work, Instant.ofEpochMilli(5), 1, null, null, null);
         return new Task(about, birth, 7, List.of(step), suspended, termination, null,
                 List.of(new TaskTransition(7, Instant.ofEpochMilli(6), "Started", "c-coder-0", 1, "runs")));
     }
 
     private static List<Task> ended(Task.Birth birth) {
-        var bare = new Step("", StepPhase.FINISHED, new Step.Count(0, 0, 0, 0), Step.NEVER, null, null,
-                new Step.Work(null, Step.NEVER, 0), null, null, null);
+        var bare = new Step("", StepPhase.FINISHED, new Step.Count(0, 0, 0, 0, false), Step.NEVER, null, null,
+                new Step.Work(null, Step.NEVER, 0, List.of(), null), null, null, null, null, null);
         var tasks = new ArrayList<Task>();
         for (var phase : List.of(TaskPhase.COMPLETED, TaskPhase.FAILED, TaskPhase.CANCELLED)) {
             tasks.add(new Task(ABOUT, birth, 7, List.of(bare), false, null,
@@ -302,6 +303,6 @@ final class GoldenSamples {
                 new LedgerImage.Header(6, 50, 1_000, 2, 5, 5_000, retries, trust, new Drain(77, "deleted", false),
                         membership, settings, totals),
                 List.of(agent), tasks, List.of(new Tombstone("gone", 12, 900, gone)), clients, decisions, histories,
-                List.of());
+                List.of(), LlmImage.NONE);
     }
 }

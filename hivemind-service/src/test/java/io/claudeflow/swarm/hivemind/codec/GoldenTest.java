@@ -73,7 +73,7 @@ class GoldenTest {
                                     null, false)),
                             true))),
             new LedgerCommand.Assign(FIRST, Samples.assignment("a")),
-            new LedgerCommand.CountUsage(11, "t", new TokenUsage(1, 30, 20, 5), 86_400_000),
+            new LedgerCommand.CountUsage(11, "t", new TokenUsage(1, 30, 20, 5), 86_400_000, List.of()),
             new LedgerCommand.PauseStep(FIRST, "a", new LlmState.Approval("id", "docs.delete", "{}"), List.of()),
             new LedgerCommand.DecideApproval("t", "id", true, "ada", "fine", false),
             new LedgerCommand.UseApproval(12, new StepKey("t", "", 2), "docs.delete", "{}"),
@@ -153,7 +153,7 @@ class GoldenTest {
         var output = new StepOutput(1, 0, Stream
                 .of(DataPiece.Kind.ARTIFACTS, DataPiece.Kind.RESULT, DataPiece.Kind.CONVERSATION, DataPiece.Kind.LOG)
                 .map(kind -> new DataPiece(kind, "", 1, "0f", 9))
-                .toList(), List.of("a warning"), "is cut", "a line\n", List.of(1), List.of("out/a"));
+                .toList(), List.of("a warning"), "is cut", "a line\n", List.of(1), List.of("out/a"), "", 0, "", false, StepOutput.Tests.UNKNOWN, null, false);
         return new LedgerEntry(7, 1, 1, 1, 1,
                 List.of(new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
                         Samples.submit("t", TaskOrigin.KUBERNETES, Samples.SPEC),

@@ -54,7 +54,7 @@ class GoldenVotesTest {
             commands.add(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 1, "x", false, 7, "",
                     "",
                     new StepOutput(1, 0, List.of(), List.of(), "", "", List.of(), List.of(), "diff", 4, "test.sh",
-                            true)));
+                            true, StepOutput.Tests.UNKNOWN, null, false)));
         }
         var entry = new LedgerEntry(8, 1, 1, 1, 1, commands);
         assertEquals(entry, EntryCodec.read(ByteBuffer.wrap(golden("entry-8.bin", EntryCodec.write(entry)))));
@@ -114,7 +114,7 @@ class GoldenVotesTest {
             var key = new StepKey("t", path, 1);
             var tests = new StepOutput.Tests(
                     path.equals("candidate/0") ? TestFinding.TESTS_AND_FIX : TestFinding.CHECK_PASSED,
-                    List.of("test.sh"));
+                    List.of("test.sh"), "", "", "", "", null);
             commands.add(new LedgerCommand.Assign(key, Samples.assignment("a")));
             commands.add(new LedgerCommand.StepCheckpoint(key, "a", 1, Blob.of(new byte[1])));
             commands.add(

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A scheduler, with methods that add agents and steps. */
 abstract class TestScheduler {
-    static final Step WAITING = new Step("", StepPhase.WAITING, new Step.Count(0, 0, 0, 0), Step.NEVER, null,
-            null, new Step.Work(null, Step.NEVER, 0), null, null,
-            null);
+    static final Step WAITING = new Step("", StepPhase.WAITING, new Step.Count(0, 0, 0, 0, false), Step.NEVER, null,
+            null, new Step.Work(null, Step.NEVER, 0, List.of(), null), null, null,
+            null, null, null);
 
     final Scheduler scheduler = new Scheduler("demo");
     long order;
@@ -33,7 +33,7 @@ abstract class TestScheduler {
         var declaration = new AgentDeclaration(name, name, "pod-" + name, type, priority, capabilities, specialization,
                 labels, max, true, 1, null);
         scheduler.join(new Agent(declaration, order++, 0, false), new Assignment(name, name, "pod-" + name, "s"), 0,
-                new PlacementPreference(reserve, 0));
+                new Scheduler.Load(0, 0), new PlacementPreference(reserve, 0));
         return declaration;
     }
 
@@ -60,7 +60,7 @@ abstract class TestScheduler {
     void add(String uid, String submitter, long time, TaskSpec spec) {
         long age = order++;
         scheduler.add(new Task(new Task.About(uid, TaskOrigin.CLIENT, "ns", uid, submitter, 1, spec, ""),
-                new Task.Birth(age, Instant.EPOCH, time, Step.NEVER), age, List.of(WAITING), false, null, null,
+                new Task.Birth(age, Instant.EPOCH, time, Step.NEVER, null), age, List.of(WAITING), false, null, null,
                 List.of()), WAITING);
     }
 

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerChange;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerEntry;
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
+import io.claudeflow.swarm.hivemind.ledger.llm.LlmImage;
 import io.claudeflow.swarm.hivemind.ledger.rules.Ledger;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
@@ -44,7 +45,7 @@ enum Planted {
         LedgerImage image(LedgerImage image) {
             return new LedgerImage(image.header(), image.agents(),
                     image.tasks().stream().map(Planted::withoutAssignment).toList(), image.tombstones(),
-                    image.clients(), image.decisions(), image.histories(), image.registers());
+                    image.clients(), image.decisions(), image.histories(), image.registers(), LlmImage.NONE);
         }
     },
     /** A checkpoint counts for the present attempt, even if another attempt reports it. */
@@ -70,7 +71,7 @@ enum Planted {
             if (command instanceof LedgerCommand.Update(var uid, var generation, var suspend, var priority, var spec, _)) {
                 var task = task(ledger, uid);
                 long next = task == null ? generation : Math.max(generation, task.about().generation() + 1);
-                return new LedgerCommand.Update(uid, next, suspend, priority, spec);
+                return new LedgerCommand.Update(uid, next, suspend, priority, spec, null);
             }
             return command;
         }
@@ -101,7 +102,7 @@ enum Planted {
             var decisions = known.decisions().stream().map(decision -> without(decision, lost)).toList();
             return new Ledger(new LedgerImage(image.header(), image.agents(), image.tasks(), image.tombstones(),
                     image.clients(), new DecisionsImage(known.queen(), decisions, known.totals()),
-                    image.histories(), image.registers()));
+                    image.histories(), image.registers(), LlmImage.NONE));
         }
 
         private static Decision without(Decision decision, List<String> lost) {
@@ -163,7 +164,7 @@ enum Planted {
         }
         var waits = new Step(step.path(), StepPhase.WAITING, step.count(), Step.NEVER, null, step.progress(),
                 step.work(),
-                step.startedAt(), step.exitCode(), null);
+                step.startedAt(), step.exitCode(), null, null, null);
         return new Task(task.about(), task.birth(), task.seq(), List.of(waits), task.suspended(), task.termination(),
                 task.outcome(), task.transitions());
     }

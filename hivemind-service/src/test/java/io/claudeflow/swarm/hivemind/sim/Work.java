@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.sim;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerImage;
+import io.claudeflow.swarm.hivemind.ledger.llm.LlmImage;
 import io.claudeflow.swarm.hivemind.ledger.task.RunHistory;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
@@ -32,7 +33,7 @@ final class Work {
         var empty = LedgerImage.empty(Swarm.EPOCH);
         var known = new RunHistory(Sha256.hex(Graphs.PART), Collections.nCopies(30, 100), 0, 0);
         return new LedgerImage(empty.header(), empty.agents(), empty.tasks(), empty.tombstones(), empty.clients(),
-                empty.decisions(), List.of(known), empty.registers());
+                empty.decisions(), List.of(known), empty.registers(), LlmImage.NONE);
     }
 
     static boolean apply(Swarm swarm) {

@@ -49,7 +49,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     public static final String IN_TURN = "inTurn";
     public static final String PATCH_REVIEW = "patchReview";
     private static final String COMPARE_FIELD = "compareField";
-    /** In the log, the fields above have this prefix, under which earlier releases accept any field. */
+    /** In the log, the fields above have this prefix. It is part of the stored format. */
     private static final String LOGGED = "candidates.";
     static final String FAIL = "fail";
     static final String QUEEN = "queen";
@@ -77,9 +77,8 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
             STOP_IF_PASSING, STOP_IF_MISSING, IN_TURN, PATCH_REVIEW, COMPARE_FIELD);
 
     /**
-     * The field with the edition of the rules; absent: the first. Replicas of the previous release know only the first edition, and accept
-     * this field because of its prefix. In the second edition, a round without a result waits for lost voters, and {@link #tieBreak}
-     * separates the winners of ranked votes.
+     * The field with the edition of the rules; absent: the first. In the second edition, a round without a result waits for lost
+     * voters, and {@link #tieBreak} separates the winners of ranked votes.
      */
     private static final String EDITION = "candidates.edition";
     private static final String CHECK_RULES = "candidates.checkRules";

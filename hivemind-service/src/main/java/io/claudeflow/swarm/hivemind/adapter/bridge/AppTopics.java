@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The users' own topics, {@code app.*}. Their messages cross the internal bus inside one typed topic, and are not stored. */
 public final class AppTopics {
@@ -23,7 +22,6 @@ public final class AppTopics {
     private final Bus bus;
     private final String clusterUid;
     private final Map<String, Set<ClientSocket>> subscribers = new HashMap<>();
-    private Bus.@Nullable Registration registration;
 
     /**
      * A message on its way to all replicas.
@@ -38,12 +36,8 @@ public final class AppTopics {
         this.clusterUid = clusterUid;
     }
 
-    public Future<Void> start() {
-        return bus.subscribe(TOPIC, this::deliver).onSuccess(made -> registration = made).mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return registration == null ? Future.succeededFuture() : registration.end();
+    public Future<Bus.Registration> start() {
+        return bus.subscribe(TOPIC, this::deliver);
     }
 
     void publish(String address, Caller sender, String json) {

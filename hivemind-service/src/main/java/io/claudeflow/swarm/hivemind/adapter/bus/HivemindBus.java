@@ -16,7 +16,6 @@ import io.claudeflow.swarm.mesh.hivemind.TaskVariables;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Connects one replica to the event bus: answers commands, and publishes the swarm's state. */
 public final class HivemindBus {
@@ -26,7 +25,6 @@ public final class HivemindBus {
     private final long epoch;
     private final int ordinal;
     private final Tracer tracer;
-    private Bus.@Nullable Registration registration;
 
     public HivemindBus(Bus bus, String clusterUid, long epoch, int ordinal, Tracer tracer) {
         this.bus = bus;
@@ -41,16 +39,8 @@ public final class HivemindBus {
      *
      * @param role returns the replica's present role, which answers the next command
      */
-    public Future<Void> start(Supplier<Role> role) {
-        return bus.serve(HivemindChannels.replica(ordinal), (request, trace) -> answer(role.get(), request, trace))
-                .map(served -> {
-                    registration = served;
-                    return (Void) null;
-                });
-    }
-
-    public Future<Void> stop() {
-        return registration == null ? Future.succeededFuture() : registration.end();
+    public Future<Bus.Registration> start(Supplier<Role> role) {
+        return bus.serve(HivemindChannels.replica(ordinal), (request, trace) -> answer(role.get(), request, trace));
     }
 
     /** Publishes the swarm's state to all members. */
@@ -86,5 +76,4 @@ public final class HivemindBus {
         return bus.request(TaskVariables.CHANNEL, new TaskVariables.Request(clusterUid, name, taskUid),
                 TraceContext.unsampled());
     }
-
 }

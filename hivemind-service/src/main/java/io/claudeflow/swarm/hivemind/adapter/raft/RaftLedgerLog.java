@@ -64,8 +64,7 @@ public final class RaftLedgerLog implements LedgerLog {
     private volatile boolean stopping;
     private volatile boolean caughtUp;
 
-    private record Running(Context context, Listener listener, RaftServer server, WorkerExecutor executor,
-            EntryAppender appender, long watch, RaftMembers members, LedgerStateMachine machine) {}
+    private record Running(Listener listener, RaftServer server, WorkerExecutor executor, EntryAppender appender, long watch, RaftMembers members, LedgerStateMachine machine) {}
 
     /** @param joinTransport used by a replica with a new volume to ask the others to let it join */
     public RaftLedgerLog(Vertx vertx, RaftConfig config, long snapshotEntries, JoinGroupTransport joinTransport) {
@@ -127,7 +126,7 @@ public final class RaftLedgerLog implements LedgerLog {
                 .compose(server -> {
                     long watch = AlignedTimers.every(vertx, WATCH_MS, this::watch);
                     // Set before the start, because an election may be over before the start completes.
-                    running = new Running(context, listener, server, executor,
+                    running = new Running(listener, server, executor,
                             new EntryAppender(context, server, client, group,
                                     (cause, callId) -> proposals.failed(callId, cause)),
                             watch,

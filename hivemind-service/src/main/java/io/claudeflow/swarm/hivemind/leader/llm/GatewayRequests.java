@@ -85,7 +85,7 @@ public final class GatewayRequests {
             var accountOpened = task.birth().choice() == null || view.llm().account(task.uid()) != null
                     ? Future.succeededFuture()
                     // An account keeps a task of the strategy adaptive from being hedged, already during its first call.
-                    : log.submit(new LedgerCommand.CountUsage(~call.id(), task.uid(), TokenUsage.NONE, 0));
+                    : log.submit(new LedgerCommand.CountUsage(~call.id(), task.uid(), TokenUsage.NONE, 0, List.of()));
             return accountOpened
                     .compose(_ -> queues.computeIfAbsent(call.provider(), _ -> new CallQueue())
                             .ask(call, task.spec().priority(), continues, time -> start(call, task, parallelism, time),
@@ -247,7 +247,7 @@ public final class GatewayRequests {
                         "several agents do this task, so it may use only repeatable tools, and " + name
                                 + " is not one");
             }
-            HivemindReply admitted = new HivemindReply.CallAdmitted(task.about().name(), 0, 0);
+            HivemindReply admitted = new HivemindReply.CallAdmitted(task.about().name(), 0, 0, null);
             if (!call.approve() && !settings.needsApproval(call.server(), call.tool())) {
                 return Future.succeededFuture(admitted);
             }

@@ -56,7 +56,7 @@ final class JobRules {
                 ? step
                 : step.with(
                         new StepOutput(step.begun(), state.seq(), List.of(), List.of(), flaw, "", List.of(),
-                                List.of()));
+                                List.of(), "", 0, "", false, StepOutput.Tests.UNKNOWN, null, false));
     }
 
     private void failed(Task task, Step step, LedgerCommand.JobReport report) {

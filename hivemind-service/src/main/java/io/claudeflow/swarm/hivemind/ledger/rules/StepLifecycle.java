@@ -21,6 +21,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
 import io.claudeflow.swarm.voting.Decision;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -318,7 +319,7 @@ final class StepLifecycle implements PatchVote.Lifecycle {
         boolean unfinished = end.kind() != End.Kind.COMPLETED && task.spec().prompts(step.path())
                 && state.registers.conversationRules();
         return work.checkpoint() != null && !unfinished && TaskLimits.wide(task.spec())
-                ? step.with(new Step.Work(null, work.since(), work.lostMillis())).ended(end)
+                ? step.with(new Step.Work(null, work.since(), work.lostMillis(), List.of(), null)).ended(end)
                 : step.ended(end);
     }
 

@@ -58,7 +58,7 @@ final class TaskRules {
                     "the swarm takes no more tasks (" + drain.reason() + "): submit to another one");
         }
         state.submitted();
-        var birth = new Task.Birth(state.seq() + 1, state.wall(), state.time, Step.NEVER);
+        var birth = new Task.Birth(state.seq() + 1, state.wall(), state.time, Step.NEVER, null);
         begin(state.note(arranged(about, birth), "Submitted", null, 0, "in the ledger"), submit.proposed());
         return new Submitted(Outcome.ACCEPTED, state.seq());
     }

@@ -32,13 +32,6 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
         }
     }
 
-    /** Without a report of an attempt. */
-    public Step(String path, StepPhase phase, Count count, long deadline, @Nullable Assignment assignment,
-            @Nullable Progress progress, Work work, @Nullable Instant startedAt, @Nullable Integer exitCode,
-            @Nullable End end) {
-        this(path, phase, count, deadline, assignment, progress, work, startedAt, exitCode, end, null, null);
-    }
-
     /** No deadline. */
     public static final long NEVER = Long.MAX_VALUE;
 
@@ -52,11 +45,7 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
      * @param fresh   whether the attempts since the last rerun ignore a result that is kept for reuse
      */
     public record Count(int begun, int stored, int charged, int resumed, boolean fresh) {
-        static final Count NONE = new Count(0, 0, 0, 0);
-
-        public Count(int begun, int stored, int charged, int resumed) {
-            this(begun, stored, charged, resumed, false);
-        }
+        static final Count NONE = new Count(0, 0, 0, 0, false);
     }
 
     /**
@@ -89,15 +78,10 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
      */
     public record Work(@Nullable Checkpoint checkpoint, long since, long lostMillis, List<FailedPatch> failedPatches,
             @Nullable ProofVote proofVote) {
-        static final Work NONE = new Work(null, NEVER, 0);
+        static final Work NONE = new Work(null, NEVER, 0, List.of(), null);
 
         public Work {
             failedPatches = List.copyOf(failedPatches);
-        }
-
-        /** Without failed patches. */
-        public Work(@Nullable Checkpoint checkpoint, long since, long lostMillis) {
-            this(checkpoint, since, lostMillis, List.of(), null);
         }
 
         public Work with(List<FailedPatch> failed) {
@@ -180,7 +164,7 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
     public record LastAttempt(long millis, String failure) {}
 
     public static Step blocked(String path) {
-        return new Step(path, StepPhase.BLOCKED, Count.NONE, NEVER, null, null, Work.NONE, null, null, null);
+        return new Step(path, StepPhase.BLOCKED, Count.NONE, NEVER, null, null, Work.NONE, null, null, null, null, null);
     }
 
     /** A copy that continues the attempt numbers of a replaced step which never ran; null: there was none. */

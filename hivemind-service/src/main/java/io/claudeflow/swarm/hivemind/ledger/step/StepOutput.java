@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the last attempt of a step that has reported its end has produced besides its result. Replicas of an older release may drop it, so the
+ * What the last attempt of a step that has reported its end has produced besides its result. Stored logs may lack it, so the
  * ledger's rules read it only in a vote that needs feature level 8.
  *
  * @param seq the ledger's sequence number when it was reported
@@ -51,14 +51,10 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
     public record Tests(TestFinding finding, List<String> files, String weakening, String expectations,
             String failedTest, String passedTest, @Nullable String droppedCode) {
 
-        public static final Tests UNKNOWN = new Tests(TestFinding.UNKNOWN, List.of());
+        public static final Tests UNKNOWN = new Tests(TestFinding.UNKNOWN, List.of(), "", "", "", "", null);
 
         public Tests {
             files = List.copyOf(files);
-        }
-
-        public Tests(TestFinding finding, List<String> files) {
-            this(finding, files, "", "", "", "", null);
         }
 
         long size() {
@@ -78,20 +74,6 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
         long size() {
             return 2L * (OBJECT_BYTES + json.length() + digest.length() + warning.length() + loss.length());
         }
-    }
-
-    /** Of a step that has found out nothing about tests. */
-    public StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
-            String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
-            String changedTest, boolean reused) {
-        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch, patchBytes,
-                changedTest, reused, Tests.UNKNOWN, null, false);
-    }
-
-    /** Of a step that is no candidate with a patch. */
-    public StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
-            String logTail, List<Integer> matchedArtifacts, List<String> files) {
-        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, "", 0, "", false);
     }
 
     public Stream<DataPiece> pieces(DataPiece.Kind kind) {

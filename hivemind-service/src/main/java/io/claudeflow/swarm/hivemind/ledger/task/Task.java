@@ -100,12 +100,7 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
      * @param deadline logged milliseconds of the task's deadline, {@link Step#NEVER}: none
      * @param choice   why the ledger chose its strategy; null: the submitter did
      */
-    public record Birth(long order, Instant at, long time, long deadline, @Nullable String choice) {
-        /** For a task whose strategy its submitter chose. */
-        public Birth(long order, Instant at, long time, long deadline) {
-            this(order, at, time, deadline, null);
-        }
-    }
+    public record Birth(long order, Instant at, long time, long deadline, @Nullable String choice) {}
 
     /** A request to end the task. */
     public record TerminationRequest(Kind kind, String reason) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Read-only queries on where the values of a task's items were found. */
 public final class TaskSources {
     private static final String TO_CHECK = "to check";
-    /** A replica of release 0.4.0 drops the sources that an agent reports. */
+    /** A ledger that release 0.4.0 has stored lacks the sources that agents have reported. */
     private static final StepOutput.Sources UNRECORDED = new StepOutput.Sources(ItemSources.NOT_CHECKED,
             ItemSources.NONE.json(), "",
             "not checked: the hive-mind has no record of the lookup, as happens during an upgrade; run the item again",

@@ -84,9 +84,9 @@ class GatewayRequestsTest extends TestLeader {
         spend(100, 400);
         spend(100, 400);
 
-        assertEquals(new HivemindReply.CallAdmitted("why", 400, 1_000),
+        assertEquals(new HivemindReply.CallAdmitted("why", 400, 1_000, null),
                 model(STEP, "c-coder-a", new SwarmBudget(5_000L, null, null)).result());
-        assertEquals(new HivemindReply.CallAdmitted("why", 400, 500),
+        assertEquals(new HivemindReply.CallAdmitted("why", 400, 500, null),
                 model(STEP, "c-coder-a", new SwarmBudget(500L, null, null)).result());
     }
 

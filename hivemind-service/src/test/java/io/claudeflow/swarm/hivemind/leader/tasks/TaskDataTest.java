@@ -110,7 +110,7 @@ class TaskDataTest extends TestLeader {
                 succeeds ? LedgerCommand.Ending.SUCCEEDED : LedgerCommand.Ending.FAILED, succeeds ? 0 : 1, "x", false,
                 1, "", "",
                 new StepOutput(key.attempt(), 0, pieces, List.of(), flaw, succeeds ? "" : "last words\n", List.of(0),
-                        List.of("out/a"))));
+                        List.of("out/a"), "", 0, "", false, StepOutput.Tests.UNKNOWN, null, false)));
     }
 
     /** Returns the steps that have no result afterwards. */

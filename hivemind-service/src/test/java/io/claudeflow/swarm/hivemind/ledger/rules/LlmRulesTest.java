@@ -62,7 +62,7 @@ class LlmRulesTest {
     }
 
     private static LedgerCommand count(long id, String task, long period) {
-        return new LedgerCommand.CountUsage(id, task, new TokenUsage(1, 10, 0, 5), period);
+        return new LedgerCommand.CountUsage(id, task, new TokenUsage(1, 10, 0, 5), period, List.of());
     }
 
     private LedgerView view() {

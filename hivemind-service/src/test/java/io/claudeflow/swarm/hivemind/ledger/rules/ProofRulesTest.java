@@ -92,7 +92,7 @@ class ProofRulesTest {
         ledger.apply(new StepFinished(key, "a", Ending.SUCCEEDED,
                 finding == TestFinding.CHECK_PASSED ? 0 : 1, "output of " + path, false, 1, "", "",
                 Fixtures.stepOutput(key.attempt(), 0, List.of(), List.of(), "", "", List.of(), List.of(), "", 0, "",
-                        false, new StepOutput.Tests(finding, List.of("test_a.py")))));
+                        false, new StepOutput.Tests(finding, List.of("test_a.py"), "", "", "", "", null))));
     }
 
     private void round(int candidate, int bytes, TestFinding finding, boolean passes) {
@@ -104,7 +104,7 @@ class ProofRulesTest {
         var output = Fixtures.stepOutput(key.attempt(), 0,
                 List.of(new DataPiece(DataPiece.Kind.CHANGES, key.path(), key.attempt(), "d" + bytes, bytes)),
                 List.of(), "", "", List.of(), List.of(), "", bytes, changedTest, false,
-                new StepOutput.Tests(finding, List.of()));
+                new StepOutput.Tests(finding, List.of(), "", "", "", "", null));
         ledger.apply(new LedgerCommand.StepCheckpoint(key, "a", key.attempt(), Blob.of(new byte[1])),
                 new StepFinished(key, "a", Ending.SUCCEEDED, 0, "done", false, 1, "", "", output));
         ledger.apply(Fixtures.stepFinished(start(StepKey.CHECK + candidate), "a",

@@ -74,7 +74,7 @@ class RepairsTest {
         var key = start(StepKey.CANDIDATE + candidate);
         var output = new StepOutput(key.attempt(), 0,
                 List.of(new DataPiece(DataPiece.Kind.CHANGES, key.path(), key.attempt(), "d" + bytes, bytes)),
-                List.of(), "", "", List.of(), List.of(), "", bytes, "", false);
+                List.of(), "", "", List.of(), List.of(), "", bytes, "", false, StepOutput.Tests.UNKNOWN, null, false);
         ledger.apply(new LedgerCommand.StepCheckpoint(key, "a", key.attempt(), Blob.of(new byte[1])),
                 new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "done", false, 1, "", "",
                         output));

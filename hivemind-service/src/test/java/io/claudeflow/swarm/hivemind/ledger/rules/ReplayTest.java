@@ -153,7 +153,7 @@ class ReplayTest {
         }
         if (rare < (task.suspended() ? 60 : 10)) {
             return new LedgerCommand.Update(task.uid(), task.about().generation() + 1, !task.suspended(), 50,
-                    random.nextBoolean() ? spec(random) : null);
+                    random.nextBoolean() ? spec(random) : null, null);
         }
         var open = task.steps()
                 .stream()

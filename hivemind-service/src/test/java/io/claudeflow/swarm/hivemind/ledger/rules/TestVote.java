@@ -88,7 +88,7 @@ final class TestVote {
     }
 
     static StepOutput.Tests found(TestFinding finding) {
-        return new StepOutput.Tests(finding, List.of("test_a.py"));
+        return new StepOutput.Tests(finding, List.of("test_a.py"), "", "", "", "", null);
     }
 
     /** Runs the baseline, and once more if the ledger asks for that. */

@@ -112,10 +112,10 @@ class WaitingAndJobsTest {
         submitted("t", spec(null, Resume.NEVER, StepPlace.JOB));
         assertEquals(1, ledger.step("t").begun());
         var other = TaskSpec.shell("other");
-        ledger.apply(new LedgerCommand.Update("t", 2, true, 70, other));
+        ledger.apply(new LedgerCommand.Update("t", 2, true, 70, other, null));
         assertEquals(other.withPriority(70), ledger.task("t").spec());
         assertEquals(StepPhase.SUSPENDED, ledger.step("t").phase());
-        ledger.apply(new LedgerCommand.Update("t", 3, false, 70, spec(null, Resume.NEVER, StepPlace.JOB)));
+        ledger.apply(new LedgerCommand.Update("t", 3, false, 70, spec(null, Resume.NEVER, StepPlace.JOB), null));
         assertEquals(2, ledger.step("t").begun(), "its Job has a name of its own");
     }
 

@@ -5,7 +5,6 @@ import io.claudeflow.swarm.kit.bus.Channel;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.vertx.core.Future;
-import org.jspecify.annotations.Nullable;
 
 /** Serves one {@link BackupPart} on the event bus. */
 public final class PartServer {
@@ -13,7 +12,6 @@ public final class PartServer {
     private final String clusterUid;
     private final Channel<PartTransfer.Request, PartTransfer.Page> channel;
     private final Pages pages;
-    private Bus.@Nullable Registration registration;
 
     /** The pages of a part. Called on the context on which the server is started. */
     public interface Pages {
@@ -29,12 +27,8 @@ public final class PartServer {
         this.pages = pages;
     }
 
-    public Future<Void> start() {
-        return bus.serve(channel, (request, _) -> answer(request)).onSuccess(made -> registration = made).mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return registration == null ? Future.succeededFuture() : registration.end();
+    public Future<Bus.Registration> start() {
+        return bus.serve(channel, (request, _) -> answer(request));
     }
 
     private Future<PartTransfer.Page> answer(PartTransfer.Request request) {

@@ -36,16 +36,11 @@ public record AgentModel(Choice choice, @Nullable Integer context, @Nullable Str
             fallbacks = fallbacks == null ? List.of() : List.copyOf(fallbacks);
         }
 
-        /** Without fallbacks. */
-        public Choice(String provider, @Nullable String model, ModelApi api, @Nullable String options) {
-            this(provider, model, api, options, List.of());
-        }
-
         /** This choice, and then one for each fallback. */
         public List<Choice> withFallbacks() {
             return Stream
                     .concat(Stream.of(this),
-                            fallbacks.stream().map(other -> new Choice(other.provider(), other.model(), api, options)))
+                            fallbacks.stream().map(other -> new Choice(other.provider(), other.model(), api, options, List.of())))
                     .toList();
         }
     }

@@ -69,11 +69,6 @@ public record GatewayConfig(Map<String, Provider> providers, List<ToolServer> to
      */
     public record Price(BigDecimal input, BigDecimal output, BigDecimal cacheRead, BigDecimal cacheWrite,
             @Nullable String currency) {
-        /** Without a currency. */
-        public Price(BigDecimal input, BigDecimal output, BigDecimal cacheRead, BigDecimal cacheWrite) {
-            this(input, output, cacheRead, cacheWrite, null);
-        }
-
         /** @param written the input tokens that were written to the cache */
         public BigDecimal of(TokenUsage usage, long written) {
             return input.multiply(BigDecimal.valueOf(Math.max(0, usage.input() - usage.cached() - written)))

@@ -52,7 +52,7 @@ record PriceTable(String date, List<Seller> providers) {
 
         GatewayConfig.Price price() {
             return new GatewayConfig.Price(input, output, Objects.requireNonNullElse(cacheRead, input),
-                    Objects.requireNonNullElse(cacheWrite, input));
+                    Objects.requireNonNullElse(cacheWrite, input), null);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** Finds the prices of a swarm's models. Immutable. */
 public final class Prices {
     private static final GatewayConfig.Price FREE = new GatewayConfig.Price(BigDecimal.ZERO, BigDecimal.ZERO,
-            BigDecimal.ZERO, BigDecimal.ZERO);
+            BigDecimal.ZERO, BigDecimal.ZERO, null);
     /** Any other server on this machine may be a proxy for a provider that charges. */
     private static final Pattern OLLAMA = Pattern.compile("http://(127\\.0\\.0\\.1|localhost|\\[::1]):11434(/.*)?");
     /** Ollama passes the calls of these models on to its own servers. */

@@ -5,7 +5,6 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.vertx.core.Future;
-import org.jspecify.annotations.Nullable;
 
 /** Sends commands to the replica that has last published the swarm's state. Callers repeat what fails. Any thread. */
 public final class HivemindLeader {
@@ -13,7 +12,6 @@ public final class HivemindLeader {
 
     private final Bus bus;
     private final String clusterUid;
-    private Bus.@Nullable Registration subscription;
     private volatile int leader = NOBODY;
 
     public HivemindLeader(Bus bus, String clusterUid) {
@@ -21,16 +19,12 @@ public final class HivemindLeader {
         this.clusterUid = clusterUid;
     }
 
-    public Future<Void> start() {
+    public Future<Bus.Registration> start() {
         return bus.subscribe(HivemindChannels.STATE, state -> {
             if (state.clusterUid().equals(clusterUid)) {
                 leader = state.leader();
             }
-        }).onSuccess(made -> subscription = made).mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return subscription == null ? Future.succeededFuture() : subscription.end();
+        });
     }
 
     /** The ordinal of the leader. Throws Unavailable while none is known. */

@@ -124,11 +124,6 @@ public sealed interface HivemindReply {
      * @param cost null: the task does not limit its cost
      */
     record CallAdmitted(String task, long spent, long limit, @Nullable Cost cost) implements HivemindReply {
-        /** Without a limit on the cost. */
-        public CallAdmitted(String task, long spent, long limit) {
-            this(task, spent, limit, null);
-        }
-
         /** What the task's calls have cost, and the positive limit for the calling step. */
         public record Cost(BigDecimal spent, BigDecimal limit) {}
     }

@@ -33,15 +33,6 @@ public record SwarmState(String clusterUid, long epoch, long term, int leader, L
         unreachable = List.copyOf(unreachable);
     }
 
-    /** Without avoided agents. */
-    public SwarmState(String clusterUid, long epoch, long term, int leader, List<Integer> voters,
-            @Nullable String queen,
-            long presence, Map<String, Integer> connectedByType, int queued, int running, Drain drain,
-            List<DecisionNews> decisions, long credentials, long seq) {
-        this(clusterUid, epoch, term, leader, voters, queen, presence, connectedByType, queued, running, drain,
-                decisions, credentials, seq, List.of(), List.of(), List.of());
-    }
-
     /** The progress of a drain. */
     public enum Drain {
         NONE,

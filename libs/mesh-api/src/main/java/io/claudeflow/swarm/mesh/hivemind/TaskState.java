@@ -39,18 +39,6 @@ public record TaskState(String taskUid, TaskOrigin origin, String namespace, Str
         transitions = List.copyOf(transitions);
     }
 
-    /** For a task that one agent runs, with the strategy that the submitter has chosen. */
-    public TaskState(String taskUid, TaskOrigin origin, String namespace, String name, long generation, long seq,
-            TaskPhase phase, int attempts, List<String> agents, @Nullable Integer progressPercent,
-            @Nullable String progressMessage, Instant submittedAt, @Nullable Instant startedAt,
-            @Nullable Instant finishedAt, @Nullable Integer exitCode, @Nullable String result, boolean resultTruncated,
-            @Nullable String reason, @Nullable String message, CheckpointInfo saved, List<JobAttempt> jobs,
-            List<SubtaskState> subtasks, List<TaskTransition> transitions) {
-        this(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents, progressPercent,
-                progressMessage, submittedAt, startedAt, finishedAt, exitCode, result, resultTruncated, reason, message,
-                saved, jobs, subtasks, transitions, null, null, null, null, 0, TaskOutput.NONE);
-    }
-
     /** A copy with a decision. */
     public TaskState with(DecisionState other) {
         return new TaskState(taskUid, origin, namespace, name, generation, seq, phase, attempts, agents,

@@ -7,7 +7,6 @@ import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.vertx.core.Future;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +17,6 @@ public final class CredentialsFeed {
     private final Bus bus;
     private final String clusterUid;
     private final CallerAuthenticator callers;
-    private Bus.@Nullable Registration subscription;
     private Edition read = new Edition(0, 0, 0);
     private boolean reading;
 
@@ -40,12 +38,8 @@ public final class CredentialsFeed {
         this.callers = callers;
     }
 
-    public Future<Void> start() {
-        return bus.subscribe(HivemindChannels.STATE, this::heard).onSuccess(made -> subscription = made).mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return subscription == null ? Future.succeededFuture() : subscription.end();
+    public Future<Bus.Registration> start() {
+        return bus.subscribe(HivemindChannels.STATE, this::heard);
     }
 
     private void heard(SwarmState state) {

@@ -87,9 +87,9 @@ class ContractJsonTest {
                 "half", Instant.EPOCH, Instant.EPOCH, null, null, null, false, null, null,
                 new CheckpointInfo(1, 3L, Instant.EPOCH, Duration.ofSeconds(4)),
                 List.of(new JobAttempt(STEP, true, Map.of())),
-                List.of(new SubtaskState("a", SubtaskState.Phase.BLOCKED, 0, 1, List.of(), null)), List.of(transition));
+                List.of(new SubtaskState("a", SubtaskState.Phase.BLOCKED, 0, 1, List.of(), null)), List.of(transition), null, null, null, null, 0, TaskOutput.NONE);
         var state = new SwarmState("uid", 1, 2, 0, List.of(0, 1, 2), "a-0", 5, Map.of("coder", 2), 1, 1,
-                SwarmState.Drain.NONE, List.of(new DecisionNews("d", 1, "Opened", "a?", Instant.EPOCH)), 4, 9);
+                SwarmState.Drain.NONE, List.of(new DecisionNews("d", 1, "Opened", "a?", Instant.EPOCH)), 4, 9, List.of(), List.of(), List.of());
         var replies = List.<HivemindReply>of(new HivemindReply.NotLeader(2), new HivemindReply.StaleEpoch(2),
                 new HivemindReply.Committed(4),
                 new HivemindReply.Submitted(HivemindReply.Submitted.Outcome.DUPLICATE, 4),
@@ -102,7 +102,7 @@ class ContractJsonTest {
                 new HivemindReply.Decision(new DecisionState("d", "Closed", "Selected", "a", "1", "Selected.")),
                 new HivemindReply.BusyAgents(Set.of("u")),
                 new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
-                new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2),
+                new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2, null),
                 new HivemindReply.CallQueued(), new HivemindReply.Evidence("fails", "ok", "it passed", "", ""),
                 new HivemindReply.FoundTasks(Set.of("t")),
                 new HivemindReply.Runs(List.of("each"), "{}", List.of("results/0f"), 3, true),

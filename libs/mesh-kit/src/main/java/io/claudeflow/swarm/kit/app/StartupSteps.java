@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.kit.app;
 
+import io.claudeflow.swarm.kit.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -8,10 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -78,6 +81,18 @@ public final class StartupSteps {
         var listening = Promise.<HttpServer>promise();
         return step(name, () -> listen.get().andThen(listening).mapEmpty(),
                 _ -> listening.future().compose(HttpServer::close));
+    }
+
+    /** Adds a step that registers a consumer on the bus, and ends the registration when the service stops. */
+    public StartupSteps consumer(String name, Supplier<Future<Bus.Registration>> register) {
+        return consumer(name, register, () -> true);
+    }
+
+    /** Adds a consumer that also reports whether it is ready; {@code ready} is called on any thread. */
+    public StartupSteps consumer(String name, Supplier<Future<Bus.Registration>> register, BooleanSupplier ready) {
+        var registration = new AtomicReference<Bus.Registration>(Future::succeededFuture);
+        return step(name, () -> register.get().onSuccess(registration::set).mapEmpty(),
+                _ -> Objects.requireNonNull(registration.get()).end(), ready);
     }
 
     /** Adds a step that repeats an action; never if the interval is zero. */

@@ -68,10 +68,6 @@ public sealed interface Entry {
             MEDIA
         }
 
-        public Called(int call, String output, boolean error) {
-            this(call, output, error, null);
-        }
-
         public boolean lacks(Loss loss) {
             return losses == null ? ReleasedEntries.lacks(output, loss) : losses.contains(loss);
         }
@@ -134,11 +130,7 @@ public sealed interface Entry {
      * @param listing null: the notes are a text; else they are JSON, or empty. It is no entry of its own, because older releases cannot read one
      */
     record Part(String source, int from, int to, String label, String notes,
-            @Nullable Listing listing) implements Entry {
-        public Part(String source, int from, int to, String label, String notes) {
-            this(source, from, to, label, notes, null);
-        }
-    }
+            @Nullable Listing listing) implements Entry {}
 
     /**
      * What a part adds to the lists of an answer.

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +40,6 @@ public final class DeclaredEntriesServer {
     private final Supplier<MemoryReply.Encryption> encryption;
     private final Supplier<Future<Boolean>> writesLost;
     private final InstantSource clock;
-    private Bus.@Nullable Registration registration;
 
     /**
      * @param reads      the number of reads of an entry since the last call; called on the context, like the next one
@@ -62,14 +60,8 @@ public final class DeclaredEntriesServer {
         this.clock = clock;
     }
 
-    public Future<Void> start() {
-        return bus.serve(MemoryChannels.GATEWAY, (request, _) -> answer(request))
-                .onSuccess(served -> registration = served)
-                .mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return registration == null ? Future.succeededFuture() : registration.end();
+    public Future<Bus.Registration> start() {
+        return bus.serve(MemoryChannels.GATEWAY, (request, _) -> answer(request));
     }
 
     private Future<MemoryReply> answer(MemoryCommand.Request request) {

@@ -65,7 +65,7 @@ final class ModelCall {
     private final Instant waitingSince;
     private final long startNanos = System.nanoTime();
     private final Promise<Void> done = Promise.promise();
-    private HivemindReply.CallAdmitted admitted = new HivemindReply.CallAdmitted("", 0, 0);
+    private HivemindReply.CallAdmitted admitted = new HivemindReply.CallAdmitted("", 0, 0, null);
     private @Nullable Long firstFailureNanos;
     private long lastFailureNanos;
     private long sentNanos;

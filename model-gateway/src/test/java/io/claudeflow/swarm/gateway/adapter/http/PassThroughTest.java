@@ -13,6 +13,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PassThroughTest {
     private static final AgentModel.Choice CHOICE = new AgentModel.Choice("p", "ours", ModelApi.CHAT,
-            "{\"temperature\":0.2,\"seed\":1}");
+            "{\"temperature\":0.2,\"seed\":1}", List.of());
 
     private static ModelRequest request(String path, String body) {
         return ModelRequest.of(HttpMethod.POST, path, null, Buffer.buffer(body.replace('\'', '"')), CHOICE);
@@ -39,7 +40,7 @@ class PassThroughTest {
 
     @Test
     void aRequestWithAFormatKeepsTheEffortOfTheOptions() {
-        var choice = new AgentModel.Choice("p", "ours", ModelApi.MESSAGES, "{\"output_config\":{\"effort\":\"low\"}}");
+        var choice = new AgentModel.Choice("p", "ours", ModelApi.MESSAGES, "{\"output_config\":{\"effort\":\"low\"}}", List.of());
         var body = ModelRequest
                 .of(HttpMethod.POST, "/messages", null, Buffer.buffer("{\"output_config\":{\"format\":1}}"), choice)
                 .body()

@@ -12,7 +12,6 @@ import io.claudeflow.swarm.neural.adapter.Calls;
 import io.claudeflow.swarm.neural.command.CommandHandler;
 import io.claudeflow.swarm.neural.work.Deadline;
 import io.vertx.core.Future;
-import org.jspecify.annotations.Nullable;
 
 /** Serves the commands of other members of the bus. */
 public final class BusApiServer {
@@ -20,7 +19,6 @@ public final class BusApiServer {
     private final String clusterUid;
     private final CommandHandler commands;
     private final Calls calls;
-    private Bus.@Nullable Registration registration;
 
     public BusApiServer(Bus bus, String clusterUid, CommandHandler commands, Calls calls) {
         this.bus = bus;
@@ -34,22 +32,14 @@ public final class BusApiServer {
     *
     * @param caughtUp completes on any thread
     */
-    public Future<Void> start(Future<Void> caughtUp) {
+    public Future<Bus.Registration> start(Future<Void> caughtUp) {
         var started = new NeuralEvent.ModelsChanged(clusterUid);
         if (!caughtUp.isComplete()) {
             bus.publish(NeuralChannels.EVENTS, started);
         }
         return Future.fromCompletionStage(caughtUp.toCompletionStage(), calls.context())
                 .compose(_ -> bus.serve(NeuralChannels.SERVICE, this::answer))
-                .onSuccess(made -> {
-                    registration = made;
-                    bus.publish(NeuralChannels.EVENTS, started);
-                })
-                .mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return registration == null ? Future.succeededFuture() : registration.end();
+                .onSuccess(_ -> bus.publish(NeuralChannels.EVENTS, started));
     }
 
     private Future<NeuralReply> answer(NeuralCommand.Request request, TraceContext trace) {

@@ -18,7 +18,6 @@ import io.claudeflow.swarm.neural.work.Deadline;
 import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +39,6 @@ public final class LoadMonitor {
     private final TrainingService trainings;
     private final WorkerPool workers;
     private final InstantSource clock;
-    private Bus.@Nullable Registration subscription;
     private long steps;
 
     public LoadMonitor(Bus bus, String clusterUid, LoadHistory history, CommandHandler commands,
@@ -55,16 +53,12 @@ public final class LoadMonitor {
         this.clock = clock;
     }
 
-    public Future<Void> start() {
+    public Future<Bus.Registration> start() {
         return bus.subscribe(HivemindChannels.STATE, state -> {
             if (state.clusterUid().equals(clusterUid)) {
                 history.observe(state);
             }
-        }).onSuccess(made -> subscription = made).mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return subscription == null ? Future.succeededFuture() : subscription.end();
+        });
     }
 
     /** Call after each step of the history, on one replica. */

@@ -33,7 +33,6 @@ public final class ReplicaServer {
     private final @Nullable Mirror mirror;
     private final WorkerPool workers;
     private final AtomicInteger copies = new AtomicInteger();
-    private Bus.@Nullable Registration registration;
     private final Promise<Void> copied = Promise.promise();
 
     /** @param mirror null: this is the primary */
@@ -47,7 +46,7 @@ public final class ReplicaServer {
         this.workers = workers;
     }
 
-    public Future<Void> start(BusReplicas replicas, int ordinal,
+    public Future<Bus.Registration> start(BusReplicas replicas, int ordinal,
             Function<ReplicaCommand.Forward, Future<ReplicaReply>> http) {
         return replicas.serve(ordinal, command -> switch (command) {
             case ReplicaCommand.Declare(var wanted) -> {
@@ -67,11 +66,7 @@ public final class ReplicaServer {
             case ReplicaCommand.Contribute(var model) -> workers.submit(() -> participant.contribute(model));
             case ReplicaCommand.Compare(var model, var file) ->
                 workers.submit(() -> new ReplicaReply.Compared(participant.compare(model, file)));
-        }).onSuccess(made -> registration = made).mapEmpty();
-    }
-
-    public Future<Void> stop() {
-        return registration == null ? Future.succeededFuture() : registration.end();
+        });
     }
 
     /** Completes when it first has all the primary's models. */

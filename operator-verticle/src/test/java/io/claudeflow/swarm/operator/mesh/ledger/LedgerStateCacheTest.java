@@ -21,7 +21,7 @@ class LedgerStateCacheTest {
 
     private static SwarmState state(String uid, long term, int leader, Map<String, Integer> connected) {
         return new SwarmState(uid, 1, term, leader, List.of(0, 1, 2), null, 0, connected, 0, 0, SwarmState.Drain.NONE,
-                List.of(), 0, 0);
+                List.of(), 0, 0, List.of(), List.of(), List.of());
     }
 
     @Test
@@ -44,7 +44,7 @@ class LedgerStateCacheTest {
         var before = state("uid", 1, 0, Map.of("coder", 1));
         ledgerState.heard(before);
         ledgerState.heard(new SwarmState("uid", 1, 1, 0, before.voters(), "deputy", 0, before.connectedByType(), 0, 0,
-                SwarmState.Drain.NONE, List.of(), 0, 0));
+                SwarmState.Drain.NONE, List.of(), 0, 0, List.of(), List.of(), List.of()));
         assertEquals(List.of(LedgerEventRouter.LEADER_CHANGED, LedgerEventRouter.REPORT_CHANGED), heard);
     }
 

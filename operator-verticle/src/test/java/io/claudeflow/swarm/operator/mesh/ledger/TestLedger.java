@@ -85,7 +85,7 @@ public final class TestLedger implements HivemindClient {
     public void present(Set<String> connected, Set<String> ofOtherRelease) {
         ledgerState.present(new HivemindReply.Presence(
                 new SwarmState(swarm.clusterUid(), 1, 1, 0, List.of(0), null, 0, Map.of(), 0, 0,
-                        SwarmState.Drain.NONE, List.of(), 0, 0),
+                        SwarmState.Drain.NONE, List.of(), 0, 0, List.of(), List.of(), List.of()),
                 connected, ofOtherRelease));
     }
 }

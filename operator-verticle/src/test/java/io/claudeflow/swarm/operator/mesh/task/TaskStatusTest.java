@@ -10,6 +10,7 @@ import io.claudeflow.swarm.mesh.codes.TaskCodes;
 import io.claudeflow.swarm.mesh.hivemind.CheckpointInfo;
 import io.claudeflow.swarm.mesh.hivemind.SubtaskState;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskOutput;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement;
 import io.claudeflow.swarm.mesh.hivemind.TaskPlacement.WaitingPart;
@@ -72,7 +73,7 @@ class TaskStatusTest {
         return new TaskState("t", TaskOrigin.KUBERNETES, "lab", "t", 3, 9, TaskPhase.RUNNING, 1,
                 IntStream.range(0, agents).mapToObj(n -> "agent-" + n).toList(), 50, "1 of 2 steps have ended", BEGIN,
                 BEGIN, null, null, null, false, null, null, new CheckpointInfo(0, null, null, Duration.ZERO), List.of(),
-                List.of(new SubtaskState("p", SubtaskState.Phase.COMPLETED, 1, 1, List.of(), null)), List.of());
+                List.of(new SubtaskState("p", SubtaskState.Phase.COMPLETED, 1, 1, List.of(), null)), List.of(), null, null, null, null, 0, TaskOutput.NONE);
     }
 
     @Test
