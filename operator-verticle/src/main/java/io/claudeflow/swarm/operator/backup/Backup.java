@@ -47,7 +47,7 @@ final class Backup {
             BackupId id;
             try (var out = new BackupFile.Writer(file)) {
                 for (var part : SAVE_ORDER) {
-                    if (part == BackupPart.SWARMTASKS ? order.swarmTasks() : order.parts().contains(part)) {
+                    if (part == BackupPart.SWARMTASKS || order.parts().contains(part)) {
                         save(part, order.clusterUid(), out);
                     }
                 }

@@ -271,7 +271,7 @@ public final class SwarmClusterReconciler implements Reconciler<SwarmCluster> {
 
     private void writeStatus(SwarmCluster cluster, ObservedResources observed, ClusterObjects objects,
             List<ApplyFailure> failures, List<ConditionState> upgrade, Context<SwarmCluster> context) {
-        var before = cluster.getStatus() == null ? SwarmClusterStatus.builder().build() : cluster.getStatus();
+        var before = cluster.getStatus() == null ? SwarmClusterStatus.NONE : cluster.getStatus();
         var now = ClusterStatus.of(cluster, observed, objects, failures, problems(cluster, observed, context),
                 Stream.concat(monitoring.sync(cluster, context.getClient()).stream(), upgrade.stream()).toList(),
                 clock.instant());

@@ -66,12 +66,12 @@ class BackupTest {
             throws IOException, InterruptedException {
         return new Backup(store, services, _ -> {}, Duration.ZERO).make(
                 BackupId.of(id(minutes).time(), BackupId.Cause.SCHEDULED, uid),
-                new ClusterNames("team", "demo"), new BackupOrder(uid, ALL, null, null, NOON, 6, null, true, null));
+                new ClusterNames("team", "demo"), new BackupOrder(uid, ALL, null, null, NOON, 6, null, null));
     }
 
     private String restore(BackupStore store, String from, Set<BackupPart> parts) throws IOException {
         return new Restore(store, fresh, _ -> {}).run(
-                new BackupOrder("successor", parts, from, null, NOON, 6, null, true, null),
+                new BackupOrder("successor", parts, from, null, NOON, 6, null, null),
                 from);
     }
 

@@ -44,7 +44,7 @@ class BackupWorkerTest {
     private BackupReport round(int keep, @Nullable String request, @Nullable String deletion) {
         now = now.plus(INTERVAL);
         var order = new BackupOrder(UID, Set.of(BackupPart.LEDGER, BackupPart.MEMORY), null, INTERVAL, CREATED, keep,
-                request, true, deletion);
+                request, deletion);
         worker.take(order);
         worker.round();
         return worker.take(order);

@@ -8,18 +8,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the mesh operator wants of the backup pod. The pod starts what is due, and answers at once with a {@link BackupReport}.
  *
- * @param parts       those that the swarm has, without the SwarmTasks, whose name an older backup pod cannot read
+ * @param parts       those that the swarm has, besides the SwarmTasks, which every backup has
  * @param restoreFrom the backup from which the swarm is still to be restored; null: none. No backup is made until then
  * @param interval    between scheduled backups; null: there are none
  * @param created     when the SwarmCluster was created; its first backup is due one interval later
  * @param keep        how many of the newest scheduled backups are kept
  * @param request     asks for one backup now, unless the pod has answered a request with this text; null: none
- * @param swarmTasks  whether the mesh operator serves {@link BackupPart#SWARMTASKS}
  * @param deletion    asks to delete backups, unless the pod has answered this text: their ids, separated by commas, and optionally
  *                    {@code @} and any text; null: none
  */
 public record BackupOrder(String clusterUid, Set<BackupPart> parts, @Nullable String restoreFrom,
-        @Nullable Duration interval, Instant created, int keep, @Nullable String request, boolean swarmTasks,
+        @Nullable Duration interval, Instant created, int keep, @Nullable String request,
         @Nullable String deletion) {
     /** As {@code restoreFrom}: the newest backup of the last swarm that had data, or an empty swarm if there is none. */
     public static final String LATEST = "latest";

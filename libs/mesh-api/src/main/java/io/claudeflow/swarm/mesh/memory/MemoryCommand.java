@@ -62,7 +62,7 @@ public sealed interface MemoryCommand {
         }
     }
 
-    /** Keeps these uploads from being deleted while a task starts again. Answer: ArtifactOwners. */
+    /** Keeps these uploads from being deleted while a task starts again. Answer: LostUploads. */
     record ClaimUploads(List<String> names) implements MemoryCommand {}
 
     /**

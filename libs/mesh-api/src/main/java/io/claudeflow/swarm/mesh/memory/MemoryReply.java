@@ -19,8 +19,8 @@ public sealed interface MemoryReply {
     record Kept(long size, long storedSize, long version, long reads) implements MemoryReply {}
 
     /** The names of the uploads that the memory no longer has. */
-    record ArtifactOwners(List<String> names) implements MemoryReply {
-        public ArtifactOwners {
+    record LostUploads(List<String> names) implements MemoryReply {
+        public LostUploads {
             names = List.copyOf(names);
         }
     }

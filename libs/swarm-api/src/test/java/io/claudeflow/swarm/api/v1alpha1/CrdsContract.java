@@ -216,12 +216,8 @@ abstract class CrdsContract {
             part.setMetadata(new ObjectMetaBuilder().withName("shared")
                     .withNamespace(cluster.getMetadata().getNamespace())
                     .build());
-            part.setStatus(SwarmClusterStatus.builder()
-                    .conditions(List.of(new ConditionBuilder().withType(condition)
-                            .withStatus("True")
-                            .withReason("Test")
-                            .build()))
-                    .build());
+            part.setStatus(SwarmClusterStatus.ofMesh(null, null,
+                    List.of(new ConditionBuilder().withType(condition).withStatus("True").withReason("Test").build())));
             client.resource(part)
                     .subresource("status")
                     .patch(new PatchContext.Builder()

@@ -88,7 +88,7 @@ public final class DeclaredEntriesServer {
             case MemoryCommand.FindMissing(var uid, var pieces) ->
                 data.missing(uid, pieces).map(MemoryReply.Missing::new);
             case MemoryCommand.ClaimUploads(var names) ->
-                data.uploads().claimForRetry(names).map(MemoryReply.ArtifactOwners::new);
+                data.uploads().claimForRetry(names).map(MemoryReply.LostUploads::new);
             case MemoryCommand.KeepWithTask keep -> new JobData(data).keep(keep).map(new MemoryReply.Swept(0));
             case MemoryCommand.StoreRuns runs -> new JobData(data).store(runs).map(new MemoryReply.Swept(0));
             case MemoryCommand.ReadResult(var digest) -> data.results()

@@ -78,15 +78,10 @@ public final class ClusterStatus {
 
     /** The fields and conditions that the cluster operator owns, for comparison with the new status. */
     public static SwarmClusterStatus ownPart(SwarmClusterStatus status) {
-        return status.toBuilder()
-                .mesh(null)
-                .autoscaling(null)
-                .backups(null)
-                .conditions(status.conditions()
-                        .stream()
-                        .filter(condition -> !ConditionCatalog.MESH_CONDITIONS.contains(condition.getType()))
-                        .toList())
-                .build();
+        return status.partOfClusterOperator(status.conditions()
+                .stream()
+                .filter(condition -> !ConditionCatalog.MESH_CONDITIONS.contains(condition.getType()))
+                .toList());
     }
 
     private SwarmClusterStatus status(ClusterObjects objects, List<ConditionState> others, Instant now) {
@@ -106,16 +101,10 @@ public final class ClusterStatus {
             RaftVoters.fact(cluster, RaftBootstrap.desired(cluster, observed)).ifPresent(facts::add);
         }
         int made = AgentKind.COUNTED.among(observed.agents(), cluster).size();
-        return SwarmClusterStatus.builder()
-                .phase(phase(ready, degraded))
-                .observedGeneration(generation)
-                .release(UpgradePlan.release(observed))
-                .replicas(made)
-                .selector(Labels.countedSelector(names.cluster()))
-                .agents(new AgentCounts(objects.agentsWanted(), made, connected(), joined()))
-                .endpoints(endpoints(names))
-                .conditions(Conditions.of(facts, current, generation, now))
-                .build();
+        return new SwarmClusterStatus(phase(ready, degraded), generation, UpgradePlan.release(observed), made,
+                Labels.countedSelector(names.cluster()),
+                new AgentCounts(objects.agentsWanted(), made, connected(), joined()), null, null, null,
+                endpoints(names), Conditions.of(facts, current, generation, now));
     }
 
     /** This release does not implement learned weights. A spec that asks for them gets a condition, which does not affect Ready. */

@@ -33,7 +33,7 @@ final class AgentStatus {
      */
     static SwarmAgentStatus of(SwarmAgent agent, SwarmId swarm, PodAction pod, @Nullable String refusal, Seen seen,
             Instant now) {
-        var before = agent.getStatus() == null ? SwarmAgentStatus.builder().build() : agent.getStatus();
+        var before = agent.getStatus() == null ? SwarmAgentStatus.pending(List.of()) : agent.getStatus();
         long generation = agent.getMetadata().getGeneration();
         var problem = problem(pod).filter(found -> found.holds(now));
         var ready = ready(pod, refusal, seen, wasConnected(before), problem);
@@ -44,15 +44,9 @@ final class AgentStatus {
         seen.llmProblem()
                 .ifPresent(why -> facts.add(ConditionState.no(ConditionCatalog.LLM_READY, ConditionCatalog.INVALID,
                         "spec.llm: " + why + ".")));
-        return SwarmAgentStatus.builder()
-                .phase(phase(ready, pod, wasConnected(before)))
-                .observedGeneration(generation)
-                .clusterUid(swarm.clusterUid())
-                .podName(pod instanceof PodAction.Foreign ? null : agent.getMetadata().getName())
-                .connected(ready.holds())
-                .running(seen.running())
-                .conditions(Conditions.of(facts, before.conditions(), generation, now))
-                .build();
+        return new SwarmAgentStatus(phase(ready, pod, wasConnected(before)), generation, swarm.clusterUid(),
+                pod instanceof PodAction.Foreign ? null : agent.getMetadata().getName(), ready.holds(), seen.running(),
+                Conditions.of(facts, before.conditions(), generation, now));
     }
 
     /** Problem of the agent's Pod, which may not be certain yet. */

@@ -237,8 +237,7 @@ public final class SwarmAgentReconciler implements Reconciler<SwarmAgent> {
     }
 
     private static boolean urgent(@Nullable SwarmAgentStatus before, SwarmAgentStatus now) {
-        return before == null
-                || !before.toBuilder().running(null).build().equals(now.toBuilder().running(null).build());
+        return before == null || !before.withoutRunning().equals(now.withoutRunning());
     }
 
     private void record(SwarmAgent agent, SwarmAgentStatus now) {

@@ -25,24 +25,21 @@ final class MemoryStatus {
             Instant now) {
         var before = memory.getStatus() == null ? null : memory.getStatus().accessCount();
         var backend = Objects.requireNonNull(cluster.getSpec().memoryOrDefault()).type();
-        var status = SwarmMemoryStatus.builder()
-                .size(kept.size())
-                .storedSize(kept.storedSize())
-                .version(kept.version())
-                .accessCount(kept.reads() + Objects.requireNonNullElse(before, 0L))
-                .expiresAt(entry.expires() == null ? null : entry.expires().toString())
-                .backend(Objects.requireNonNullElse(backend, MemorySpec.Backend.REDIS).word());
+        var status = new SwarmMemoryStatus(null, null, kept.size(), kept.storedSize(), kept.version(),
+                entry.expires() == null ? null : entry.expires().toString(),
+                Objects.requireNonNullElse(backend, MemorySpec.Backend.REDIS).word(),
+                kept.reads() + Objects.requireNonNullElse(before, 0L), List.of());
         return said(status, memory, cluster,
                 ConditionState.yes(ConditionCatalog.READY, ConditionCatalog.STORED, "The memory has it."), now);
     }
 
     /** Status of an entry that is not in the memory, or not known to be; keeps the other fields if they are for the same generation. */
     static SwarmMemoryStatus missing(SwarmMemory memory, SwarmCluster cluster, ConditionState ready, Instant now) {
-        var status = MemoryPlan.isObserved(memory) ? memory.getStatus().toBuilder() : SwarmMemoryStatus.builder();
+        var status = MemoryPlan.isObserved(memory) ? memory.getStatus() : SwarmMemoryStatus.of(List.of());
         return said(status, memory, cluster, ready, now);
     }
 
-    private static SwarmMemoryStatus said(SwarmMemoryStatus.Builder status, SwarmMemory memory, SwarmCluster cluster,
+    private static SwarmMemoryStatus said(SwarmMemoryStatus status, SwarmMemory memory, SwarmCluster cluster,
             ConditionState ready, Instant now) {
         var facts = new ArrayList<>(List.of(ClusterResolution.resolved(cluster.getMetadata().getName()), ready));
         if (ready.reason().equals(ConditionCatalog.EXPIRED)) {
@@ -50,9 +47,7 @@ final class MemoryStatus {
         }
         long generation = memory.getMetadata().getGeneration();
         var before = new MemoryBinding().conditions(memory);
-        return status.clusterUid(cluster.getMetadata().getUid())
-                .observedGeneration(generation)
-                .conditions(Conditions.of(facts, before, generation, now))
-                .build();
+        return status.observed(generation, cluster.getMetadata().getUid(),
+                Conditions.of(facts, before, generation, now));
     }
 }

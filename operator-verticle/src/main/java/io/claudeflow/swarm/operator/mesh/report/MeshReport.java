@@ -74,25 +74,18 @@ final class MeshReport {
                     : ConditionState.no(ConditionCatalog.DRAINED, ConditionCatalog.DRAINING,
                             "Running work is being handed back."));
         }
-        return SwarmClusterStatus.builder()
-                .mesh(mesh(cluster, seen, swarm))
-                .backups(seen.backups.status())
-                .conditions(Conditions.of(facts, current, cluster.getMetadata().getGeneration(), now))
-                .build();
+        return SwarmClusterStatus.ofMesh(mesh(cluster, seen, swarm), seen.backups.status(),
+                Conditions.of(facts, current, cluster.getMetadata().getGeneration(), now));
     }
 
     /** The fields and conditions that the mesh operator owns. */
     static SwarmClusterStatus ownPart(@Nullable SwarmClusterStatus status) {
         return status == null
-                ? SwarmClusterStatus.builder().build()
-                : SwarmClusterStatus.builder()
-                        .mesh(status.mesh())
-                        .backups(status.backups())
-                        .conditions(status.conditions()
-                                .stream()
-                                .filter(condition -> ConditionCatalog.MESH_CONDITIONS.contains(condition.getType()))
-                                .toList())
-                        .build();
+                ? SwarmClusterStatus.NONE
+                : SwarmClusterStatus.ofMesh(status.mesh(), status.backups(), status.conditions()
+                        .stream()
+                        .filter(condition -> ConditionCatalog.MESH_CONDITIONS.contains(condition.getType()))
+                        .toList());
     }
 
     /** Whether the two differ in more than counters and messages. */
@@ -103,21 +96,16 @@ final class MeshReport {
     private static SwarmClusterStatus bare(SwarmClusterStatus status) {
         var mesh = status.mesh();
         var backups = status.backups();
-        return SwarmClusterStatus.builder()
-                .mesh(mesh == null
+        return SwarmClusterStatus.ofMesh(
+                mesh == null
                         ? null
                         : new MeshStatus(mesh.leader(), mesh.queen(), mesh.term(), mesh.epoch(), mesh.voters(),
-                                Map.of(),
-                                mesh.drain()))
-                .backups(backups == null
+                                Map.of(), mesh.drain()),
+                backups == null
                         ? null
                         : new BackupStatus(backups.items(), null, backups.request(), backups.requestedBackup(), null,
-                                null, null))
-                .conditions(status.conditions()
-                        .stream()
-                        .map(condition -> condition.edit().withMessage("").build())
-                        .toList())
-                .build();
+                                null, null),
+                status.conditions().stream().map(condition -> condition.edit().withMessage("").build()).toList());
     }
 
     private static ConditionState unreachable(SwarmState state, SwarmId swarm) {

@@ -72,7 +72,7 @@ final class TaskRerun {
     static @Nullable String lostInputs(SwarmTask task, MemoryGateway memory) {
         var uploads = List.copyOf(UploadUse.of(task));
         return !uploads.isEmpty()
-                && memory.ask(new MemoryCommand.ClaimUploads(uploads)) instanceof MemoryReply.ArtifactOwners(var gone)
+                && memory.ask(new MemoryCommand.ClaimUploads(uploads)) instanceof MemoryReply.LostUploads(var gone)
                 && !gone.isEmpty() ? JobLabel.inputsGone(UploadUse.job(task)) : null;
     }
 

@@ -30,6 +30,6 @@ public final class AgentBinding implements ClusterBinding<SwarmAgent, SwarmAgent
 
     @Override
     public SwarmAgentStatus waiting(SwarmAgent agent, List<Condition> conditions) {
-        return SwarmAgentStatus.builder().phase(SwarmAgentStatus.Phase.PENDING).conditions(conditions).build();
+        return SwarmAgentStatus.pending(conditions);
     }
 }

@@ -30,6 +30,6 @@ public final class MemoryBinding implements ClusterBinding<SwarmMemory, SwarmMem
 
     @Override
     public SwarmMemoryStatus waiting(SwarmMemory memory, List<Condition> conditions) {
-        return SwarmMemoryStatus.builder().conditions(conditions).build();
+        return SwarmMemoryStatus.of(conditions);
     }
 }

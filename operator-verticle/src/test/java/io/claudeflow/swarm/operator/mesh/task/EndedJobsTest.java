@@ -143,7 +143,7 @@ class EndedJobsTest extends ReconcilerFixture {
 
     @Test
     void aRetryWithoutItsInputsIsRefusedAndLeavesTheResult() {
-        memory = _ -> new MemoryReply.ArtifactOwners(List.of(UPLOAD));
+        memory = _ -> new MemoryReply.LostUploads(List.of(UPLOAD));
         ends();
         TestTasks.patch(swarm, task, "spec: {rerun: {number: 1}}");
 

@@ -107,7 +107,7 @@ public record SwarmAgentSpec(
 
     /** Sets fields by name. Not thread-safe. */
     public static final class Builder {
-        private String type;
+        private final String type;
         private @Nullable String clusterRef;
         private @Nullable CognitivePattern cognitivePattern;
         private @Nullable Integer priority;
@@ -149,11 +149,6 @@ public record SwarmAgentSpec(
             storage = from.storage;
         }
 
-        public Builder type(String value) {
-            type = value;
-            return this;
-        }
-
         public Builder clusterRef(@Nullable String value) {
             clusterRef = value;
             return this;
@@ -181,11 +176,6 @@ public record SwarmAgentSpec(
 
         public Builder specialization(List<@Size(max = 253) String> value) {
             specialization = value;
-            return this;
-        }
-
-        public Builder neuralModels(List<ModelRef> value) {
-            neuralModels = value;
             return this;
         }
 

@@ -32,14 +32,13 @@ public record SwarmAgentStatus(
         conditions = Absent.list(conditions);
     }
 
-    /** An empty builder. */
-    public static Builder builder() {
-        return new Builder();
+    /** The status of an agent that no swarm has taken. */
+    public static SwarmAgentStatus pending(List<Condition> conditions) {
+        return new SwarmAgentStatus(Phase.PENDING, null, null, null, null, null, conditions);
     }
 
-    /** A builder with these values. */
-    public Builder toBuilder() {
-        return new Builder(this);
+    public SwarmAgentStatus withoutRunning() {
+        return new SwarmAgentStatus(phase, observedGeneration, clusterUid, podName, connected, null, conditions);
     }
 
     public enum Phase {
@@ -53,68 +52,6 @@ public record SwarmAgentStatus(
         @JsonValue
         public String word() {
             return EnumWords.pascal(this);
-        }
-    }
-
-    /** Sets fields by name. Not thread-safe. */
-    public static final class Builder {
-        private @Nullable Phase phase;
-        private @Nullable Long observedGeneration;
-        private @Nullable String clusterUid;
-        private @Nullable String podName;
-        private @Nullable Boolean connected;
-        private @Nullable Integer running;
-        private List<Condition> conditions = List.of();
-
-        private Builder() {}
-
-        private Builder(SwarmAgentStatus from) {
-            phase = from.phase;
-            observedGeneration = from.observedGeneration;
-            clusterUid = from.clusterUid;
-            podName = from.podName;
-            connected = from.connected;
-            running = from.running;
-            conditions = from.conditions;
-        }
-
-        public Builder phase(@Nullable Phase value) {
-            phase = value;
-            return this;
-        }
-
-        public Builder observedGeneration(@Nullable Long value) {
-            observedGeneration = value;
-            return this;
-        }
-
-        public Builder clusterUid(@Nullable String value) {
-            clusterUid = value;
-            return this;
-        }
-
-        public Builder podName(@Nullable String value) {
-            podName = value;
-            return this;
-        }
-
-        public Builder connected(@Nullable Boolean value) {
-            connected = value;
-            return this;
-        }
-
-        public Builder running(@Nullable Integer value) {
-            running = value;
-            return this;
-        }
-
-        public Builder conditions(List<Condition> value) {
-            conditions = value;
-            return this;
-        }
-
-        public SwarmAgentStatus build() {
-            return new SwarmAgentStatus(phase, observedGeneration, clusterUid, podName, connected, running, conditions);
         }
     }
 }

@@ -42,19 +42,28 @@ public record SwarmClusterStatus(
         Map<String, String> endpoints,
         @JsonPropertyDescription("Current conditions, one for each type.") //
         List<Condition> conditions) {
+    public static final SwarmClusterStatus NONE = ofMesh(null, null, List.of());
+
     public SwarmClusterStatus {
         endpoints = Absent.map(endpoints);
         conditions = Absent.list(conditions);
     }
 
-    /** An empty builder. */
-    public static Builder builder() {
-        return new Builder();
+    /** The part that the mesh operator reports of the hive-mind and the backups. */
+    public static SwarmClusterStatus ofMesh(@Nullable MeshStatus mesh, @Nullable BackupStatus backups,
+            List<Condition> conditions) {
+        return new SwarmClusterStatus(null, null, null, null, null, null, mesh, null, backups, Map.of(), conditions);
     }
 
-    /** A builder with these values. */
-    public Builder toBuilder() {
-        return new Builder(this);
+    /** The part that the mesh operator reports of the autoscaler. */
+    public static SwarmClusterStatus ofAutoscaling(AutoscalingStatus autoscaling) {
+        return new SwarmClusterStatus(null, null, null, null, null, null, null, autoscaling, null, Map.of(), List.of());
+    }
+
+    /** The fields that the cluster operator writes, with these conditions. */
+    public SwarmClusterStatus partOfClusterOperator(List<Condition> own) {
+        return new SwarmClusterStatus(phase, observedGeneration, release, replicas, selector, agents, null, null, null,
+                endpoints, own);
     }
 
     public enum Phase {
@@ -82,96 +91,4 @@ public record SwarmClusterStatus(
             @Nullable Integer connected,
             @JsonPropertyDescription("Manually created agents that joined; they do not count towards replicas.") //
             @Nullable Integer joined) {}
-
-    /** Sets fields by name. Not thread-safe. */
-    public static final class Builder {
-        private @Nullable Phase phase;
-        private @Nullable Long observedGeneration;
-        private @Nullable String release;
-        private @Nullable Integer replicas;
-        private @Nullable String selector;
-        private @Nullable AgentCounts agents;
-        private @Nullable MeshStatus mesh;
-        private @Nullable AutoscalingStatus autoscaling;
-        private @Nullable BackupStatus backups;
-        private Map<String, String> endpoints = Map.of();
-        private List<Condition> conditions = List.of();
-
-        private Builder() {}
-
-        private Builder(SwarmClusterStatus from) {
-            phase = from.phase;
-            observedGeneration = from.observedGeneration;
-            release = from.release;
-            replicas = from.replicas;
-            selector = from.selector;
-            agents = from.agents;
-            mesh = from.mesh;
-            autoscaling = from.autoscaling;
-            backups = from.backups;
-            endpoints = from.endpoints;
-            conditions = from.conditions;
-        }
-
-        public Builder phase(@Nullable Phase value) {
-            phase = value;
-            return this;
-        }
-
-        public Builder observedGeneration(@Nullable Long value) {
-            observedGeneration = value;
-            return this;
-        }
-
-        public Builder release(@Nullable String value) {
-            release = value;
-            return this;
-        }
-
-        public Builder replicas(@Nullable Integer value) {
-            replicas = value;
-            return this;
-        }
-
-        public Builder selector(@Nullable String value) {
-            selector = value;
-            return this;
-        }
-
-        public Builder agents(@Nullable AgentCounts value) {
-            agents = value;
-            return this;
-        }
-
-        public Builder mesh(@Nullable MeshStatus value) {
-            mesh = value;
-            return this;
-        }
-
-        public Builder autoscaling(@Nullable AutoscalingStatus value) {
-            autoscaling = value;
-            return this;
-        }
-
-        public Builder backups(@Nullable BackupStatus value) {
-            backups = value;
-            return this;
-        }
-
-        public Builder endpoints(Map<String, String> value) {
-            endpoints = value;
-            return this;
-        }
-
-        public Builder conditions(List<Condition> value) {
-            conditions = value;
-            return this;
-        }
-
-        public SwarmClusterStatus build() {
-            return new SwarmClusterStatus(phase, observedGeneration, release, replicas, selector, agents, mesh,
-                    autoscaling,
-                    backups, endpoints, conditions);
-        }
-    }
 }

@@ -34,90 +34,14 @@ public record SwarmMemoryStatus(
         conditions = Absent.list(conditions);
     }
 
-    /** An empty builder. */
-    public static Builder builder() {
-        return new Builder();
+    /** The status of an entry about which the memory has said nothing. */
+    public static SwarmMemoryStatus of(List<Condition> conditions) {
+        return new SwarmMemoryStatus(null, null, null, null, null, null, null, null, conditions);
     }
 
-    /** A builder with these values. */
-    public Builder toBuilder() {
-        return new Builder(this);
-    }
-
-    /** Sets fields by name. Not thread-safe. */
-    public static final class Builder {
-        private @Nullable Long observedGeneration;
-        private @Nullable String clusterUid;
-        private @Nullable Long size;
-        private @Nullable Long storedSize;
-        private @Nullable Long version;
-        private @Nullable String expiresAt;
-        private @Nullable String backend;
-        private @Nullable Long accessCount;
-        private List<Condition> conditions = List.of();
-
-        private Builder() {}
-
-        private Builder(SwarmMemoryStatus from) {
-            observedGeneration = from.observedGeneration;
-            clusterUid = from.clusterUid;
-            size = from.size;
-            storedSize = from.storedSize;
-            version = from.version;
-            expiresAt = from.expiresAt;
-            backend = from.backend;
-            accessCount = from.accessCount;
-            conditions = from.conditions;
-        }
-
-        public Builder observedGeneration(@Nullable Long value) {
-            observedGeneration = value;
-            return this;
-        }
-
-        public Builder clusterUid(@Nullable String value) {
-            clusterUid = value;
-            return this;
-        }
-
-        public Builder size(@Nullable Long value) {
-            size = value;
-            return this;
-        }
-
-        public Builder storedSize(@Nullable Long value) {
-            storedSize = value;
-            return this;
-        }
-
-        public Builder version(@Nullable Long value) {
-            version = value;
-            return this;
-        }
-
-        public Builder expiresAt(@Nullable String value) {
-            expiresAt = value;
-            return this;
-        }
-
-        public Builder backend(@Nullable String value) {
-            backend = value;
-            return this;
-        }
-
-        public Builder accessCount(@Nullable Long value) {
-            accessCount = value;
-            return this;
-        }
-
-        public Builder conditions(List<Condition> value) {
-            conditions = value;
-            return this;
-        }
-
-        public SwarmMemoryStatus build() {
-            return new SwarmMemoryStatus(observedGeneration, clusterUid, size, storedSize, version, expiresAt, backend,
-                    accessCount, conditions);
-        }
+    /** A copy for that generation and cluster, with other conditions. */
+    public SwarmMemoryStatus observed(long generation, String ofCluster, List<Condition> others) {
+        return new SwarmMemoryStatus(generation, ofCluster, size, storedSize, version, expiresAt, backend, accessCount,
+                others);
     }
 }

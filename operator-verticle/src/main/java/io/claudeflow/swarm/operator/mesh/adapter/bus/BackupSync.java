@@ -101,7 +101,7 @@ public final class BackupSync extends SyncLoop {
         return new BackupOrder(swarm.clusterUid(), parts,
                 restoring ? Objects.requireNonNullElse(settings.restoreFrom(), BackupOrder.NOTHING) : null,
                 now.isMarkedForDeletion() ? null : settings.interval(), BackupView.created(now), settings.keep(),
-                request(now), true, deletion(now));
+                request(now), deletion(now));
     }
 
     private static @Nullable String deletion(SwarmCluster now) {

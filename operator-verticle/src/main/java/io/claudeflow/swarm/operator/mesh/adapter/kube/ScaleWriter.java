@@ -126,7 +126,7 @@ public final class ScaleWriter {
                 .withNamespace(swarm.namespace())
                 .withResourceVersion(cluster.getMetadata().getResourceVersion())
                 .build());
-        patch.setStatus(SwarmClusterStatus.builder().autoscaling(status).build());
+        patch.setStatus(SwarmClusterStatus.ofAutoscaling(status));
         return client.resource(patch).subresource("status").patch(ServerSideApply.as(FIELD_MANAGER));
     }
 }
