@@ -82,11 +82,11 @@ public final class GrpcAgentTransport implements AgentTransport, JoinGroupTransp
                     "the agent transport has to be started on an event-loop context"));
         }
         var peers = new PeerStreams(context, config);
-        var services = GrpcPorts.service(vertx, ServedMethods.SESSION, this::accept);
+        var services = GrpcCalls.server(vertx).callHandler(ServedMethods.SESSION, this::accept);
         var gateway = GrpcPorts.server(vertx, TransportLimits.AGENT_WINDOW, services, config.certificates()::shownOn);
         besides.accept(gateway, services);
         var peer = GrpcPorts.server(vertx, TransportLimits.PEER_WINDOW,
-                GrpcPorts.service(vertx, ServedMethods.RELAY, peers::accept)
+                GrpcCalls.server(vertx).callHandler(ServedMethods.RELAY, peers::accept)
                         .callHandler(ServedMethods.JOIN_GROUP,
                                 call -> JoinGroupRpc.accept(call, peers, joinRequests)),
                 config.certificates()::demandedOn);

@@ -1,27 +1,17 @@
 package io.claudeflow.swarm.hivemind.adapter.grpc;
 
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.server.GrpcServer;
-import io.vertx.grpc.server.GrpcServerOptions;
-import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /** The transport's gRPC servers, with the limits of {@link TransportLimits}. */
 final class GrpcPorts {
     private GrpcPorts() {}
-
-    static <Req, Resp> GrpcServer service(Vertx vertx, ServiceMethod<Req, Resp> method,
-            Handler<GrpcServerRequest<Req, Resp>> handler) {
-        return GrpcServer.server(vertx, new GrpcServerOptions().setMaxMessageSize(TransportLimits.MESSAGE))
-                .callHandler(method, handler);
-    }
 
     static HttpServer server(Vertx vertx, int window, GrpcServer service,
             UnaryOperator<HttpServerOptions> security) {

@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.hivemind.adapter.grpc;
 
-import io.claudeflow.swarm.mesh.grpc.GrpcCalls;
-
 /** Limits of the streams of agents, clients and peers, in bytes and milliseconds. */
 public final class TransportLimits {
     /** A larger frame of a bus client is not read, and ends its connection. */
@@ -12,7 +10,6 @@ public final class TransportLimits {
     static final int STREAMS = 20_000;
     /** Most clients' streams of one replica, including those that are being referred to the leader. */
     static final int CLIENT_STREAMS = 1_024;
-    static final int MESSAGE = GrpcCalls.MESSAGE;
     /** Size from which a further message is begun when frames are gathered. */
     static final int GATHERED = 1 << 20;
     /** An agent's credit window in either direction: frames that were sent but not taken. */

@@ -13,9 +13,11 @@ import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.WireFormat;
+import io.vertx.grpc.server.GrpcServer;
+import io.vertx.grpc.server.GrpcServerOptions;
 import java.util.concurrent.TimeUnit;
 
-/** Opens gRPC calls. Any thread. */
+/** Opens and accepts gRPC calls. Any thread. */
 public final class GrpcCalls {
     /** The maximum size of a message, in bytes. */
     public static final int MESSAGE = 4 << 20;
@@ -44,6 +46,11 @@ public final class GrpcCalls {
                                 .setHttp2ConnectionWindowSize(window)
                                 .setInitialSettings(new Http2Settings().setInitialWindowSize(window))))
                 .build();
+    }
+
+    /** A server that takes messages of the same size as the clients do. Its methods are the {@link ServedMethods}. */
+    public static GrpcServer server(Vertx vertx) {
+        return GrpcServer.server(vertx, new GrpcServerOptions().setMaxMessageSize(MESSAGE));
     }
 
     /** Opens a call; fails when there is no usable connection within a second. */

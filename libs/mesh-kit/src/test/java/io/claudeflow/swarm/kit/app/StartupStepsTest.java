@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.kit.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -40,6 +41,23 @@ class StartupStepsTest {
 
         assertEquals(List.of("+a", "+b", "-b", "-a"), calls);
         assertThrows(IllegalStateException.class, () -> steps.start().await());
+    }
+
+    @Test
+    void aConsumerEndsItsRegistration() {
+        var steps = new StartupSteps(vertx, "test").consumer("bus", () -> Future.succeededFuture(() -> called("-bus")));
+        steps.start().await();
+        assertEquals(List.of(), calls);
+        steps.stop(LONG).await();
+        assertEquals(List.of("-bus"), calls);
+    }
+
+    @Test
+    void aConsumerThatIsStillRegisteringDoesNotHoldUpTheStop() {
+        var steps = new StartupSteps(vertx, "test").consumer("bus", () -> Promise.<Bus.Registration>promise().future());
+        var _ = steps.start();
+        assertTrue(steps.stop(Duration.ZERO).succeeded());
+        assertTrue(steps.released(LONG).succeeded());
     }
 
     @Test

@@ -56,7 +56,7 @@ public record SwarmClusterStatus(
     }
 
     /** The part that the mesh operator reports of the autoscaler. */
-    public static SwarmClusterStatus ofAutoscaling(AutoscalingStatus autoscaling) {
+    public static SwarmClusterStatus ofAutoscaling(@Nullable AutoscalingStatus autoscaling) {
         return new SwarmClusterStatus(null, null, null, null, null, null, null, autoscaling, null, Map.of(), List.of());
     }
 
