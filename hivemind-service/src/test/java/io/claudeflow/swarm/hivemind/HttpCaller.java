@@ -66,7 +66,10 @@ final class HttpCaller implements AutoCloseable {
             if (json) {
                 OpenApi.fits(response.statusCode() >= 400
                         ? "Problem"
-                        : body.has("tasks") ? "Tasks" : body.has("waiting") ? "Placement" : body.has("hash") ? "Receipt" : "Task", body);
+                        : body.has("tasks")
+                                ? "Tasks"
+                                : body.has("waiting") ? "Placement" : body.has("hash") ? "Receipt" : "Task",
+                        body);
             }
             return new Answer(response.statusCode(), body, response);
         } catch (IOException e) {

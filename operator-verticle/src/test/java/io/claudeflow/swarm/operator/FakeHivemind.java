@@ -162,7 +162,8 @@ final class FakeHivemind {
                 seq, phase, attempts, doing, before.progressPercent(), before.progressMessage(), before.submittedAt(),
                 before.startedAt() == null && phase != TaskPhase.CANCELLED ? now : before.startedAt(),
                 phase.terminal() ? now : null, exitCode, result, false, reason, phase.terminal() ? sentence : null,
-                before.saved(), before.jobs(), before.subtasks(), transitions, null, null, null, null, 0, TaskOutput.NONE);
+                before.saved(), before.jobs(), before.subtasks(), transitions, null, null, null, null, 0,
+                TaskOutput.NONE);
     }
 
     private void wake() {

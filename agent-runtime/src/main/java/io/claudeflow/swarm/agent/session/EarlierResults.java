@@ -56,7 +56,8 @@ record EarlierResults(StepRequests requests, KeptResults kept, LongResults resul
         }
         return input.getLeftOut() == 0
                 ? one(input, input.getSaidList())
-                : kept.of(requests.step(), input, () -> requests.readResults(input.getFile()).compose(all -> one(input, all)));
+                : kept.of(requests.step(), input,
+                        () -> requests.readResults(input.getFile()).compose(all -> one(input, all)));
     }
 
     private static SwarmException flawed(Input input, String flaw) {

@@ -120,7 +120,8 @@ final class RunningStep implements ScriptCalls {
     private RunFiles files(Context context, StepKey key) {
         var memory = new ArchiveClient(tools.artifacts(), () -> !hurried, output);
         Supplier<Map<String, String>> referenced = () -> Future
-                .<Variables>future(read -> context.runOnContext(_ -> requests.readVariables(output.waits()).onComplete(read)))
+                .<Variables>future(
+                        read -> context.runOnContext(_ -> requests.readVariables(output.waits()).onComplete(read)))
                 .await()
                 .getInputsMap();
         return new RunFiles(key, assign, memory,
@@ -270,7 +271,8 @@ final class RunningStep implements ScriptCalls {
     @Override
     public Future<Integer> vote(String decision, String choice, String reason) {
         var span = ballotSpans.get();
-        return activity.suspendedFor(() -> requests.vote(decision, choice, reason)).onSuccess(_ -> span.end())
+        return activity.suspendedFor(() -> requests.vote(decision, choice, reason))
+                .onSuccess(_ -> span.end())
                 .onFailure(failure -> span.fail(String.valueOf(failure.getMessage())));
     }
 

@@ -38,7 +38,7 @@ record StepStart(Context context, StepDependencies tools, Assign assign, StepReq
     }
 
     /** A check and {@code onExit} seldom call a model, so they look it up only at their first call. */
-    private Future<Void> selectModel( Future<Void> abandoned) {
+    private Future<Void> selectModel(Future<Void> abandoned) {
         var path = assign.getStep().getPath();
         if (assign.getLanguageModel().isEmpty()
                 || !assign.hasLlm() && (path.startsWith(StepKey.CHECK) || path.equals(StepKey.EXIT))) {

@@ -33,7 +33,8 @@ class FirstCallTest {
     private static final JsonNode REQUEST = World.json("{'messages':[],'response_format':{'type':'json_schema'}}");
 
     private static Entry.Prompt prompt(ModelApi api, @Nullable String options, String schema) {
-        var model = Fixtures.agentModel(new AgentModel.Choice("p", "m", api, options, List.of()), null, null, List.of(), null);
+        var model = Fixtures.agentModel(new AgentModel.Choice("p", "m", api, options, List.of()), null, null, List.of(),
+                null);
         return Prompts.of(model, "specialist", "Count.", Map.of(), World.json(schema), Prompts.Work.WITHOUT_TOOLS);
     }
 

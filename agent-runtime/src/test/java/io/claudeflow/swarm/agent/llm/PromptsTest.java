@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PromptsTest {
     private static Entry.Prompt prompt(@Nullable String pattern, int repetition, String task,
             Map<String, String> data) {
-        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null, List.of()), null, null, List.of(),
+        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null, List.of()), null, null,
+                List.of(),
                 pattern);
         return Prompts.of(Prompts.repeated(model, repetition), "coder", task, data, null, Prompts.Work.ON_CODE);
     }

@@ -118,7 +118,8 @@ class RealProvidersTest {
 
     @Test
     void aPlainQuestionHasNoSystemPrompt() {
-        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null, List.of()), null, null, List.of(),
+        var model = Fixtures.agentModel(new AgentModel.Choice("p", null, ModelApi.CHAT, null, List.of()), null, null,
+                List.of(),
                 null);
         assertEquals("",
                 Prompts.of(model, "specialist", "What is the capital of France?", Map.of(), null,

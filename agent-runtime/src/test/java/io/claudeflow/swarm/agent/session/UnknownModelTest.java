@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 
 /** How a step ends whose model the gateway does not know. */
 class UnknownModelTest {
-    private static final AgentModel OWN = Fixtures.agentModel(new AgentModel.Choice("p", "own", ModelApi.CHAT, null, List.of()),
+    private static final AgentModel OWN = Fixtures.agentModel(
+            new AgentModel.Choice("p", "own", ModelApi.CHAT, null, List.of()),
             null,
             "Be brief.", List.of(), null);
     private static final Model.Answer UNKNOWN = new Model.Answer(404, "{\"error\": {\"message\": \"it has strong\"}}",

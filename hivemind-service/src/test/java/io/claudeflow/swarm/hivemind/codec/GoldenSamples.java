@@ -251,11 +251,13 @@ final class GoldenSamples {
             tasks.add(open(about, birth, phase, 2, new Step.Work(saved, 55, 44, List.of(), null), true, null));
         }
         for (var kind : EnumSet.complementOf(EnumSet.of(Task.TerminationRequest.Kind.RESTORED))) {
-            tasks.add(open(about, birth, StepPhase.CANCELLING, 1, new Step.Work(null, Step.NEVER, 3, List.of(), null), false,
+            tasks.add(open(about, birth, StepPhase.CANCELLING, 1, new Step.Work(null, Step.NEVER, 3, List.of(), null),
+                    false,
                     new Task.TerminationRequest(kind, "why")));
         }
         for (var kind : Step.End.Kind.values()) {
-            var step = new Step("sub/b", StepPhase.FINISHED, new Step.Count(1, 1, 0, 0, false), Step.NEVER, ASSIGNMENT, null,
+            var step = new Step("sub/b", StepPhase.FINISHED, new Step.Count(1, 1, 0, 0, false), Step.NEVER, ASSIGNMENT,
+                    null,
                     new Step.Work(null, Step.NEVER, 0, List.of(), null), Instant.ofEpochMilli(5), 0,
                     new Step.End(kind, kind == Step.End.Kind.COMPLETED ? "42" : null, true, "said"), null, null);
             tasks.add(new Task(about, birth, 7, List.of(step), false, null, null, List.of()));
@@ -272,12 +274,14 @@ final class GoldenSamples {
     static LedgerImage image3() {
         var image = image2();
         return new LedgerImage(image.header(), image.agents(), image.tasks(), image.tombstones(), image.clients(),
-                image.decisions(), image.histories(), List.of(new Register("memory.leader", "pod-1", 5)), LlmImage.NONE);
+                image.decisions(), image.histories(), List.of(new Register("memory.leader", "pod-1", 5)),
+                LlmImage.NONE);
     }
 
     private static Task open(Task.About about, Task.Birth birth, StepPhase phase, int resumed, Step.Work work,
             boolean suspended, Task.@Nullable TerminationRequest termination) {
-        var step = new Step("", phase, new Step.Count(3, 2, 1, resumed, false), 99, ASSIGNMENT, new Step.Progress(40, "on"),
+        var step = new Step("", phase, new Step.Count(3, 2, 1, resumed, false), 99, ASSIGNMENT,
+                new Step.Progress(40, "on"),
                 work, Instant.ofEpochMilli(5), 1, null, null, null);
         return new Task(about, birth, 7, List.of(step), suspended, termination, null,
                 List.of(new TaskTransition(7, Instant.ofEpochMilli(6), "Started", "c-coder-0", 1, "runs")));

@@ -153,7 +153,8 @@ class GoldenTest {
         var output = new StepOutput(1, 0, Stream
                 .of(DataPiece.Kind.ARTIFACTS, DataPiece.Kind.RESULT, DataPiece.Kind.CONVERSATION, DataPiece.Kind.LOG)
                 .map(kind -> new DataPiece(kind, "", 1, "0f", 9))
-                .toList(), List.of("a warning"), "is cut", "a line\n", List.of(1), List.of("out/a"), "", 0, "", false, StepOutput.Tests.UNKNOWN, null, false);
+                .toList(), List.of("a warning"), "is cut", "a line\n", List.of(1), List.of("out/a"), "", 0, "", false,
+                StepOutput.Tests.UNKNOWN, null, false);
         return new LedgerEntry(7, 1, 1, 1, 1,
                 List.of(new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
                         Samples.submit("t", TaskOrigin.KUBERNETES, Samples.SPEC),

@@ -107,7 +107,8 @@ class SchedulerTest extends TestScheduler {
         IntStream.range(0, 3).forEach(n -> add("t" + n, plain(50)));
         assertEquals(List.of("t0>a", "t1>a", "t2>b"), place());
         scheduler.add(new Task(new Task.About("one", TaskOrigin.CLIENT, "ns", "one", "somebody", 1, plain(50), ""),
-                new Task.Birth(99, Instant.EPOCH, 0, Step.NEVER, null), 99, List.of(WAITING), false, null, null, List.of()),
+                new Task.Birth(99, Instant.EPOCH, 0, Step.NEVER, null), 99, List.of(WAITING), false, null, null,
+                List.of()),
                 WAITING, "a");
         assertEquals(List.of(), place(), "it is busy");
         scheduler.release(new Slot("a", false));
@@ -169,7 +170,8 @@ class SchedulerTest extends TestScheduler {
         var step = new Step(path, StepPhase.WAITING, new Step.Count(0, 0, 0, 0, false), Step.NEVER, null, null,
                 new Step.Work(null, Step.NEVER, 0, List.of(), null), null, null, null, null, null);
         scheduler.add(new Task(new Task.About(uid, TaskOrigin.CLIENT, "ns", uid, "somebody", 1, spec, ""),
-                new Task.Birth(age, Instant.EPOCH, 0, Step.NEVER, null), age, List.of(step), false, null, null, List.of()),
+                new Task.Birth(age, Instant.EPOCH, 0, Step.NEVER, null), age, List.of(step), false, null, null,
+                List.of()),
                 step);
     }
 

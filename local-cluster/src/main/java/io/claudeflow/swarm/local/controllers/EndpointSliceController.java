@@ -72,7 +72,8 @@ final class EndpointSliceController {
             } else if (!Objects.equals(present.getEndpoints(), wanted.getEndpoints())
                     || !Objects.equals(present.getPorts(), wanted.getPorts())) {
                 // If the cache is behind, the conflict has this repeated.
-                client.resource(present.edit().withEndpoints(wanted.getEndpoints()).withPorts(wanted.getPorts()).build())
+                client.resource(
+                        present.edit().withEndpoints(wanted.getEndpoints()).withPorts(wanted.getPorts()).build())
                         .update();
             }
         } catch (KubernetesClientException e) {

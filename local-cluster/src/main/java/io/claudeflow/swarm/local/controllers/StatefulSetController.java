@@ -159,7 +159,8 @@ final class StatefulSetController {
         var status = new StatefulSetStatusBuilder().withReplicas(replicas)
                 .withReadyReplicas(ready == 0 ? null : ready)
                 .withAvailableReplicas(ready)
-                .withCurrentReplicas(complete ? Integer.valueOf(updated) : DeploymentReport.nullable(replicas - updated))
+                .withCurrentReplicas(
+                        complete ? Integer.valueOf(updated) : DeploymentReport.nullable(replicas - updated))
                 .withUpdatedReplicas(DeploymentReport.nullable(updated))
                 .withCurrentRevision(current)
                 .withUpdateRevision(revision)

@@ -76,9 +76,10 @@ final class ArtifactEntries {
     Future<Boolean> delete(EntryId id, Condition condition) {
         return memory.delete(WRITER, id, condition)
                 .map(true)
-                .recover(cause -> SwarmException.hasCode(cause, ErrorCode.NOT_FOUND) || SwarmException.hasCode(cause, MemoryCodes.PRECONDITION_FAILED)
-                        ? Future.succeededFuture(false)
-                        : Future.failedFuture(cause));
+                .recover(cause -> SwarmException.hasCode(cause, ErrorCode.NOT_FOUND)
+                        || SwarmException.hasCode(cause, MemoryCodes.PRECONDITION_FAILED)
+                                ? Future.succeededFuture(false)
+                                : Future.failedFuture(cause));
     }
 
     static EntryId id(String key) {

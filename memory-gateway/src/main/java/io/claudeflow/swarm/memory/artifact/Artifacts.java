@@ -151,7 +151,9 @@ public final class Artifacts {
         }
         var files = folder;
         return get(run, number).recover(
-                cause -> hasCode(cause, ErrorCode.NOT_FOUND) ? Future.succeededFuture(NOTHING) : Future.failedFuture(cause))
+                cause -> hasCode(cause, ErrorCode.NOT_FOUND)
+                        ? Future.succeededFuture(NOTHING)
+                        : Future.failedFuture(cause))
                 .compose(before -> {
                     if (content.length > 0 && Arrays.equals(before, content)) {
                         return Future.succeededFuture();

@@ -80,7 +80,9 @@ record Claims(ArtifactEntries entries) {
         var key = DELETIONS + upload + "/" + UUID.randomUUID();
         return entries.mark(key, "", DELETION_LIFETIME)
                 // A memory that takes no entry at all takes no claim either.
-                .recover(cause -> hasCode(cause, MemoryCodes.FULL) ? Future.succeededFuture() : Future.failedFuture(cause))
+                .recover(cause -> hasCode(cause, MemoryCodes.FULL)
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(cause))
                 .compose(_ -> entries.list(CLAIMS + upload + "/"))
                 .compose(
                         now -> versions(known).containsAll(versions(now)) ? deletion.get() : Future.succeededFuture(0L))

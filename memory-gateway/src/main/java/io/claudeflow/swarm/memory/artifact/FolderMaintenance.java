@@ -67,9 +67,10 @@ public final class FolderMaintenance {
                     .compose(_ -> entries.write(part.id().key(), Parts.IN_FOLDER + content.length, _ -> new byte[0],
                             Condition.version(found.get().version())));
         })
-                .recover(cause -> hasCode(cause, MemoryCodes.PRECONDITION_FAILED) || hasCode(cause, MemoryCodes.UNREADABLE)
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(cause));
+                .recover(cause -> hasCode(cause, MemoryCodes.PRECONDITION_FAILED)
+                        || hasCode(cause, MemoryCodes.UNREADABLE)
+                                ? Future.succeededFuture()
+                                : Future.failedFuture(cause));
     }
 
     /** Such files remain when a gateway is killed during a write, or when a memory without a volume restarts. */

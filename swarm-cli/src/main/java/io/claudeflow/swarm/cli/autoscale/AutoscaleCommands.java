@@ -35,7 +35,8 @@ public record AutoscaleCommands(CommandContext context) {
             @Option(names = "--arrival", paramLabel = "COLUMN", description = "The column with the arrival times, by name or number.") @Nullable String arrival,
             @Option(names = "--duration", paramLabel = "COLUMN", description = "The column with the durations, by name or number.") @Nullable String duration,
             @Mixin FileOptions files,
-            @Option(names = {"-f", "--filename"}, paramLabel = "FILE", description = "File with the SwarmCluster to simulate. Default: one with prediction and 3 to 100 agents.") @Nullable String file,
+            @Option(names = {"-f",
+                "--filename"}, paramLabel = "FILE", description = "File with the SwarmCluster to simulate. Default: one with prediction and 3 to 100 agents.") @Nullable String file,
             @Option(names = "--delay", paramLabel = "DURATION", defaultValue = "20s", description = "How long an agent takes to start. Default: 20s.") String delay,
             @Option(names = "--svg", paramLabel = "FILE", description = "Draw agents and queue over time.") @Nullable Path svg) {
         var results = new ScalingSimulation(file, () -> files.table(context, trace), arrival, duration, delay)

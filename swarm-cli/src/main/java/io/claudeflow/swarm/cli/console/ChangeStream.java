@@ -181,16 +181,17 @@ final class ChangeStream {
     /** The overview shows these at once, because the steps of a busy hour take many seconds to read. */
     private boolean sendLatest() {
         var latest = new ArrayDeque<JsonNode>();
-        var _ = swarm.hivemind().events(Map.of("since", "1h", "follow", "false", "type", FEED_TYPES),
-                new EventReader((kind, event) -> {
-                    if (kind.isEmpty()) {
-                        latest.addFirst(event);
-                    }
-                    if (latest.size() > FEED_EVENTS) {
-                        latest.removeLast();
-                    }
-                    return !closed;
-                }));
+        var _ = swarm.hivemind()
+                .events(Map.of("since", "1h", "follow", "false", "type", FEED_TYPES),
+                        new EventReader((kind, event) -> {
+                            if (kind.isEmpty()) {
+                                latest.addFirst(event);
+                            }
+                            if (latest.size() > FEED_EVENTS) {
+                                latest.removeLast();
+                            }
+                            return !closed;
+                        }));
         return send(new Latest("events", List.copyOf(latest)));
     }
 
@@ -198,8 +199,9 @@ final class ChangeStream {
     private boolean listTasks(boolean whole) {
         var rows = new ArrayList<TaskRow>();
         try {
-            swarm.hivemind().each("/v1/tasks", Map.of("submitter", "all"), "tasks",
-                    task -> rows.add(TaskRow.ofLedger(task, "")));
+            swarm.hivemind()
+                    .each("/v1/tasks", Map.of("submitter", "all"), "tasks",
+                            task -> rows.add(TaskRow.ofLedger(task, "")));
         } catch (InterruptedException e) {
             closed = true;
         }

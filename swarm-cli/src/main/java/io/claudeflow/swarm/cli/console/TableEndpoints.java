@@ -111,7 +111,8 @@ final class TableEndpoints {
         var results = loaded.results();
         var own = results.with(results.runs().stream().<JsonNode>map(JsonNode::deepCopy).toList(), results.typedRows());
         var _ = swarm.on(
-                () -> TaskCorrections.store(loaded.task(), own, edits, swarm.memory(), swarm.api().person(), warnings::add),
+                () -> TaskCorrections.store(loaded.task(), own, edits, swarm.memory(), swarm.api().person(),
+                        warnings::add),
                 "memory");
         return Map.of("warning", String.join("; ", warnings));
     }

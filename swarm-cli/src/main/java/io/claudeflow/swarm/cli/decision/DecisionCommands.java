@@ -36,7 +36,8 @@ public record DecisionCommands(CommandContext context) {
     int propose(@Mixin ServiceOptions where,
             @Parameters(paramLabel = "QUESTION", description = "The question to decide.") String question,
             @Option(names = "--option", paramLabel = "NAME", description = "An option to vote for; give at least two. Without options, the vote is yes ('for') or no ('against').") @Nullable List<String> options,
-            @Option(names = "--set", paramLabel = "FIELD=VALUE", description = "Override a field of the cluster's spec.consensus, for example mode=queen, threshold=0.75, " + "deadline=30s or voters.max=5; may be repeated. Default: the cluster's settings.") @Nullable Map<String, String> rules,
+            @Option(names = "--set", paramLabel = "FIELD=VALUE", description = "Override a field of the cluster's spec.consensus, for example mode=queen, threshold=0.75, "
+                    + "deadline=30s or voters.max=5; may be repeated. Default: the cluster's settings.") @Nullable Map<String, String> rules,
             @Option(names = {"-w", "--wait"}, description = "Wait for the outcome.") boolean wait)
             throws InterruptedException {
         var body = JsonNodeFactory.instance.objectNode();
@@ -92,7 +93,8 @@ public record DecisionCommands(CommandContext context) {
     @Command(name = "show", description = "Show the current state of a decision: who may vote, who has voted, and the outcome.")
     void show(@Mixin ServiceOptions where,
             @Parameters(paramLabel = "ID", description = "The id of the decision.") String id,
-            @Option(names = {"-o", "--output"}, paramLabel = "FORMAT", defaultValue = "text", description = "text or json. Default: text.") TextOrJson output)
+            @Option(names = {"-o",
+                "--output"}, paramLabel = "FORMAT", defaultValue = "text", description = "text or json. Default: text.") TextOrJson output)
             throws InterruptedException {
         try (var hivemind = where.hivemind(context)) {
             var decision = hivemind.get(Decisions.path(id));
@@ -140,13 +142,15 @@ public record DecisionCommands(CommandContext context) {
         }
     }
 
-    @Command(name = "recount", description = {"Recount a decision's ballots locally, and compare with the recorded tally.",
+    @Command(name = "recount", description = {
+        "Recount a decision's ballots locally, and compare with the recorded tally.",
         "Exits with 1 if a ballot is missing or was changed, or if the tally differs.",
         "For example, to recount offline: swarm decision recount ID --export > vote.json, and later swarm decision recount -f "
                 + "vote.json"})
     int recount(@Mixin ServiceOptions where,
             @Parameters(arity = "0..1", paramLabel = "ID", description = "The id of the decision.") @Nullable String id,
-            @Option(names = {"-f", "--filename"}, paramLabel = "FILE", description = "Recount from a file with the output of --export.") @Nullable Path file,
+            @Option(names = {"-f",
+                "--filename"}, paramLabel = "FILE", description = "Recount from a file with the output of --export.") @Nullable Path file,
             @Option(names = "--export", description = "Print everything that a recount needs, instead of counting.") boolean export)
             throws InterruptedException {
         var ballots = ballots(where, id, file);

@@ -112,7 +112,8 @@ public final class EventsCommand implements Callable<Integer> {
         if (kind.equals("resync")) {
             terminal.say("swarm: " + event.path("reason").asText());
         } else {
-            terminal.line(output == TextOrJson.json ? new String(Json.bytes(event), StandardCharsets.UTF_8) : line(event));
+            terminal.line(
+                    output == TextOrJson.json ? new String(Json.bytes(event), StandardCharsets.UTF_8) : line(event));
         }
         return !terminal.closed();
     }

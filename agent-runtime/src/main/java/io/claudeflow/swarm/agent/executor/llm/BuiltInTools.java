@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tools that every agent has, in the groups that a task names. */
-record BuiltInTools(ContextCalls agent, LlmStep step, @Nullable SharedEntries memory, BiFunction<String, Duration,
-        Tool.Output> shell, FileTools files) {
+record BuiltInTools(ContextCalls agent, LlmStep step, @Nullable SharedEntries memory,
+        BiFunction<String, Duration, Tool.Output> shell, FileTools files) {
     static final String SHELL = "shell";
     static final String FILES = "files";
     /** The group that gives the file tools to a task that has not asked for them. No MCP server can have this name. */

@@ -108,7 +108,8 @@ final class StepCommands {
     StepProcesses start(Launch launch, List<String> program, boolean input) throws IOException {
         var folder = launch.folder();
         var command = Stream.concat(launch.prefix().stream(), program.stream()).toList();
-        var started = StepProcesses.start(launch.isolation().wrap(command, folder.work(), folder.root()), launch, input);
+        var started = StepProcesses.start(launch.isolation().wrap(command, folder.work(), folder.root()), launch,
+                input);
         processes = started;
         if (killed) {
             started.kill();

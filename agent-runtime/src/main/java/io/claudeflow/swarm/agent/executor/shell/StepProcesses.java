@@ -219,7 +219,8 @@ final class StepProcesses {
                 return false;
             }
             return ownGroup && Long.parseLong(fields[2]) == main.pid()
-                    || landlock && isSandboxOrphan(process) || new String(environment(process), StandardCharsets.ISO_8859_1).contains(marker);
+                    || landlock && isSandboxOrphan(process)
+                    || new String(environment(process), StandardCharsets.ISO_8859_1).contains(marker);
         } catch (IOException | RuntimeException gone) {
             // The process has ended, or belongs to another user.
             return false;

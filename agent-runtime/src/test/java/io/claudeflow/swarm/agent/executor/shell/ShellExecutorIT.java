@@ -80,7 +80,7 @@ class ShellExecutorIT {
                 wc -c < "$SWARM_RESULTS/long"; cat "$SWARM_RESULTS/short"; ls "$SWARM_RESULTS"
                 /bin/echo all done
                 """, new Limits(MINUTE, LastActivity.of(null), Duration.ZERO),
-                        new StepInputs(Optional::empty, Future.succeededFuture(results), null, null, false));
+                new StepInputs(Optional::empty, Future.succeededFuture(results), null, null, false));
 
         var outcome = outcome(shell().start(request, new Listener()));
 

@@ -86,7 +86,8 @@ public final class GrpcAgentTransport implements AgentTransport, JoinGroupTransp
         var gateway = GrpcPorts.server(vertx, TransportLimits.AGENT_WINDOW, services, config.certificates()::shownOn);
         besides.accept(gateway, services);
         var peer = GrpcPorts.server(vertx, TransportLimits.PEER_WINDOW,
-                GrpcCalls.server(vertx).callHandler(ServedMethods.RELAY, peers::accept)
+                GrpcCalls.server(vertx)
+                        .callHandler(ServedMethods.RELAY, peers::accept)
                         .callHandler(ServedMethods.JOIN_GROUP,
                                 call -> JoinGroupRpc.accept(call, peers, joinRequests)),
                 config.certificates()::demandedOn);

@@ -64,7 +64,8 @@ public final class RaftLedgerLog implements LedgerLog {
     private volatile boolean stopping;
     private volatile boolean caughtUp;
 
-    private record Running(Listener listener, RaftServer server, WorkerExecutor executor, EntryAppender appender, long watch, RaftMembers members, LedgerStateMachine machine) {}
+    private record Running(Listener listener, RaftServer server, WorkerExecutor executor, EntryAppender appender,
+            long watch, RaftMembers members, LedgerStateMachine machine) {}
 
     /** @param joinTransport used by a replica with a new volume to ask the others to let it join */
     public RaftLedgerLog(Vertx vertx, RaftConfig config, long snapshotEntries, JoinGroupTransport joinTransport) {

@@ -164,7 +164,8 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
     public record LastAttempt(long millis, String failure) {}
 
     public static Step blocked(String path) {
-        return new Step(path, StepPhase.BLOCKED, Count.NONE, NEVER, null, null, Work.NONE, null, null, null, null, null);
+        return new Step(path, StepPhase.BLOCKED, Count.NONE, NEVER, null, null, Work.NONE, null, null, null, null,
+                null);
     }
 
     /** A copy that continues the attempt numbers of a replaced step which never ran; null: there was none. */

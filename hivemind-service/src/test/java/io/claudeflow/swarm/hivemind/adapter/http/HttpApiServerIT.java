@@ -71,7 +71,8 @@ class HttpApiServerIT {
         static Seen seen(String uid) {
             return new Seen(new TaskState(uid, TaskOrigin.CLIENT, "ns", "t", 1, 1, TaskPhase.COMPLETED, 1, List.of("a"),
                     40, "", Instant.EPOCH, Instant.EPOCH, Instant.EPOCH.plusSeconds(90), 0, "r", false, null, null,
-                    new CheckpointInfo(1, 2L, Instant.EPOCH, Duration.ofSeconds(3)), List.of(), List.of(), List.of(), null, null, null, null, 0, TaskOutput.NONE),
+                    new CheckpointInfo(1, 2L, Instant.EPOCH, Duration.ofSeconds(3)), List.of(), List.of(), List.of(),
+                    null, null, null, null, 0, TaskOutput.NONE),
                     50, 3,
                     "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "user", null, "", false);
         }

@@ -29,7 +29,8 @@ class CallQueueTest {
     /** Asks until the call is admitted, as the gateway does. */
     private void call(int id, int priority, @Nullable Integer perMinute, Duration hold) {
         var call = new HivemindCommand.AdmitModelCall(id, new StepKey("t", "", 1), "a", "p",
-                new SwarmBudget(null, null, perMinute), Instant.ofEpochMilli(id), hold, 0, 0, new CallQuote("m", null, null));
+                new SwarmBudget(null, null, perMinute), Instant.ofEpochMilli(id), hold, 0, 0,
+                new CallQuote("m", null, null));
         var _ = queue.ask(call, priority, false, _ -> true, now).onSuccess(go -> {
             if (go) {
                 admitted.put(id, now);
@@ -66,7 +67,8 @@ class CallQueueTest {
         for (int id = 0; id < 4; id++) {
             int own = id;
             var call = new HivemindCommand.AdmitModelCall(id, new StepKey(id == 0 ? "older" : "t", "sub/each/" + id, 1),
-                    "a", "p", new SwarmBudget(null, null, null), Instant.ofEpochMilli(id), Duration.ZERO, 0, 0, new CallQuote("m", null, null));
+                    "a", "p", new SwarmBudget(null, null, null), Instant.ofEpochMilli(id), Duration.ZERO, 0, 0,
+                    new CallQuote("m", null, null));
             var _ = queue.ask(call, 0, id == 3, _ -> !full.get() && started.add(own), now);
         }
         full.set(false);

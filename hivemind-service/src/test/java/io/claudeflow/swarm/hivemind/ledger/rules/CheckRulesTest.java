@@ -68,7 +68,8 @@ class CheckRulesTest {
     private void patch(int candidate, int bytes, String changedTest) {
         var path = StepKey.CANDIDATE + candidate;
         var output = new StepOutput(1, 0, List.of(new DataPiece(DataPiece.Kind.CHANGES, path, 1, "d" + bytes, bytes)),
-                List.of(), "", "", List.of(), List.of(), "", bytes, changedTest, false, StepOutput.Tests.UNKNOWN, null, false);
+                List.of(), "", "", List.of(), List.of(), "", bytes, changedTest, false, StepOutput.Tests.UNKNOWN, null,
+                false);
         ledger.apply(new LedgerCommand.StepFinished(start(path), "a", LedgerCommand.Ending.SUCCEEDED, 0, "done", false,
                 1, "", "", output));
     }

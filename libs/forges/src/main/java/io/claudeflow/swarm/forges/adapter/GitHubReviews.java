@@ -58,7 +58,8 @@ final class GitHubReviews extends RestReviews<GitHubForge> {
 
     @Override
     Optional<Event> labelEvent(long number, String label) {
-        return GitHubForge.lastLabeling(GitHubForge.events(forge.pulls, number), label).map(set -> labelEvent(set, "actor"));
+        return GitHubForge.lastLabeling(GitHubForge.events(forge.pulls, number), label)
+                .map(set -> labelEvent(set, "actor"));
     }
 
     @Override

@@ -25,7 +25,8 @@ final class GitLabForge extends RestForge {
 
     /** @param name the path of the project, with all its groups */
     GitLabForge(RestApi api, GitBranches branches, String name) {
-        super(api.below("", RIGHT), api.below("/projects/" + RestApi.encode(name), RIGHT), RIGHT, RIGHT, name, branches);
+        super(api.below("", RIGHT), api.below("/projects/" + RestApi.encode(name), RIGHT), RIGHT, RIGHT, name,
+                branches);
     }
 
     @Override
@@ -218,8 +219,12 @@ final class GitLabForge extends RestForge {
     @Override
     Author author(JsonNode user) {
         long id = user.path("id").asLong();
-        boolean bot = id > 0 && server.client().account().isBot(id,
-                () -> server.getIfPresent("/users/" + id).filter(json -> json.path("bot").asBoolean()).isPresent());
+        boolean bot = id > 0 && server.client()
+                .account()
+                .isBot(id,
+                        () -> server.getIfPresent("/users/" + id)
+                                .filter(json -> json.path("bot").asBoolean())
+                                .isPresent());
         return new Author(text(user, "/username"), isOwn(user), bot);
     }
 

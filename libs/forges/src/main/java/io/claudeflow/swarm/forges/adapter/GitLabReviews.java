@@ -184,7 +184,8 @@ final class GitLabReviews extends RestReviews<GitLabForge> {
                 .filter(label::equalsIgnoreCase)
                 .toList();
         if (!present.isEmpty()) {
-            var _ = forge.repository.write("PUT", forge.pullPath(number), Map.of("remove_labels", String.join(",", present)));
+            var _ = forge.repository.write("PUT", forge.pullPath(number),
+                    Map.of("remove_labels", String.join(",", present)));
         }
     }
 }

@@ -169,6 +169,7 @@ final class GiteaReviews extends RestReviews<GiteaForge> {
         forge.issues.list("/issues/" + number + "/labels")
                 .stream()
                 .filter(present -> text(present, "/name").equalsIgnoreCase(label))
-                .forEach(present -> forge.issues.delete("/issues/" + number + "/labels/" + present.path("id").asLong()));
+                .forEach(
+                        present -> forge.issues.delete("/issues/" + number + "/labels/" + present.path("id").asLong()));
     }
 }

@@ -24,7 +24,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What the reviews of all kinds of servers have in common: which of them still count, and how the diffs of files are joined. */
-abstract sealed class RestReviews<F extends RestForge> implements Reviews permits GitHubReviews, GitLabReviews, GiteaReviews {
+abstract sealed class RestReviews<F extends RestForge> implements Reviews
+        permits GitHubReviews, GitLabReviews, GiteaReviews {
     /** The lines of a larger file are not looked up. */
     static final int MAX_FILE_BYTES = 1 << 20;
 
@@ -187,7 +188,10 @@ abstract sealed class RestReviews<F extends RestForge> implements Reviews permit
     @Override
     public List<Pull> open() {
         var byNumber = new TreeMap<Long, Pull>();
-        forge.pulls.list(forge.openPullsPath()).stream().map(this::pull).forEach(one -> byNumber.put(one.number(), one));
+        forge.pulls.list(forge.openPullsPath())
+                .stream()
+                .map(this::pull)
+                .forEach(one -> byNumber.put(one.number(), one));
         return List.copyOf(byNumber.values());
     }
 

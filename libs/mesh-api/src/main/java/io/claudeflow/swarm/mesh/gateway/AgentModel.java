@@ -40,7 +40,8 @@ public record AgentModel(Choice choice, @Nullable Integer context, @Nullable Str
         public List<Choice> withFallbacks() {
             return Stream
                     .concat(Stream.of(this),
-                            fallbacks.stream().map(other -> new Choice(other.provider(), other.model(), api, options, List.of())))
+                            fallbacks.stream()
+                                    .map(other -> new Choice(other.provider(), other.model(), api, options, List.of())))
                     .toList();
         }
     }

@@ -87,9 +87,11 @@ class ContractJsonTest {
                 "half", Instant.EPOCH, Instant.EPOCH, null, null, null, false, null, null,
                 new CheckpointInfo(1, 3L, Instant.EPOCH, Duration.ofSeconds(4)),
                 List.of(new JobAttempt(STEP, true, Map.of())),
-                List.of(new SubtaskState("a", SubtaskState.Phase.BLOCKED, 0, 1, List.of(), null)), List.of(transition), null, null, null, null, 0, TaskOutput.NONE);
+                List.of(new SubtaskState("a", SubtaskState.Phase.BLOCKED, 0, 1, List.of(), null)), List.of(transition),
+                null, null, null, null, 0, TaskOutput.NONE);
         var state = new SwarmState("uid", 1, 2, 0, List.of(0, 1, 2), "a-0", 5, Map.of("coder", 2), 1, 1,
-                SwarmState.Drain.NONE, List.of(new DecisionNews("d", 1, "Opened", "a?", Instant.EPOCH)), 4, 9, List.of(), List.of(), List.of());
+                SwarmState.Drain.NONE, List.of(new DecisionNews("d", 1, "Opened", "a?", Instant.EPOCH)), 4, 9,
+                List.of(), List.of(), List.of());
         var replies = List.<HivemindReply>of(new HivemindReply.NotLeader(2), new HivemindReply.StaleEpoch(2),
                 new HivemindReply.Committed(4),
                 new HivemindReply.Submitted(HivemindReply.Submitted.Outcome.DUPLICATE, 4),

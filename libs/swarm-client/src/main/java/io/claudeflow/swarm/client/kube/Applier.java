@@ -114,7 +114,9 @@ public final class Applier {
 
     /** Result of an apply. */
     public enum Verb {
-        CREATED, CONFIGURED, UNCHANGED
+        CREATED,
+        CONFIGURED,
+        UNCHANGED
     }
 
     /** The object after an apply. */

@@ -188,7 +188,9 @@ public final class KubeApi implements AutoCloseable {
 
     /** Opens a local port that leads to the port of a pod behind a Service. It stays open when this client is closed. */
     public PortForward forward(String namespace, String service, int port, String preferredPod) {
-        var https = transport instanceof HttpsTransport own ? own : new HttpsTransport(kubeconfig, target.variables(), DEADLINE);
+        var https = transport instanceof HttpsTransport own
+                ? own
+                : new HttpsTransport(kubeconfig, target.variables(), DEADLINE);
         return PortForward.open(this, https, namespace, service, port, preferredPod);
     }
 

@@ -75,7 +75,8 @@ public record MemoryClient(ServiceClient service) implements AutoCloseable {
         for (int known = -1; names.size() > known;) {
             known = names.size();
             var query = KubeApi.query(names.isEmpty() ? Map.of() : Map.of("after", names.getLast()));
-            service.get("/v1/namespaces" + query).path("namespaces")
+            service.get("/v1/namespaces" + query)
+                    .path("namespaces")
                     .forEach(name -> names.add(name.asText()));
         }
         return names;

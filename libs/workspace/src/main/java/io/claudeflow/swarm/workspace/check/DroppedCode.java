@@ -59,7 +59,8 @@ public final class DroppedCode {
         var paths = patch.paths();
         renames.values().forEach(source -> paths.remove(source.path()));
         for (var path : paths) {
-            var old = ChangedTests.unicodeText(patch.before().get(renames.containsKey(path) ? renames.get(path).path() : path));
+            var old = ChangedTests
+                    .unicodeText(patch.before().get(renames.containsKey(path) ? renames.get(path).path() : path));
             var version = patch.after().get(path);
             var now = ChangedTests.unicodeText(version);
             boolean tooLarge = version != null && version.size() > 0 && now.isEmpty();
@@ -174,7 +175,8 @@ public final class DroppedCode {
         }
         var amount = lines + (lines == 1 ? " line" : " lines");
         return hasEllipsis || lines >= MIN_LINES_BEHIND_COMMENT
-                ? quoted.map(note -> "replaces " + amount + " of " + file.path() + " with `" + ShortText.of(note, MAX_QUOTED_CHARS) + "`")
+                ? quoted.map(note -> "replaces " + amount + " of " + file.path() + " with `"
+                        + ShortText.of(note, MAX_QUOTED_CHARS) + "`")
                 : Optional.empty();
     }
 

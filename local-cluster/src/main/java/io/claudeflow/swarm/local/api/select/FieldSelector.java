@@ -59,6 +59,8 @@ public final class FieldSelector implements Predicate<JsonNode> {
     @Override
     public boolean test(JsonNode object) {
         return terms.stream()
-                .allMatch(term -> KubeJson.at(object, term.field.split("\\.")).asText("").equals(term.value) == term.equal);
+                .allMatch(term -> KubeJson.at(object, term.field.split("\\."))
+                        .asText("")
+                        .equals(term.value) == term.equal);
     }
 }

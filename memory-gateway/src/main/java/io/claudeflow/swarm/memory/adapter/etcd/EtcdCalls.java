@@ -239,7 +239,8 @@ final class EtcdCalls {
 
     /** Whether etcd has answered and works normally. */
     private static boolean well(Throwable cause) {
-        return SwarmException.hasCode(cause, MemoryCodes.FULL) || cause.getCause() instanceof InvalidStatusException refusal && !failed(refusal);
+        return SwarmException.hasCode(cause, MemoryCodes.FULL)
+                || cause.getCause() instanceof InvalidStatusException refusal && !failed(refusal);
     }
 
     /** Whether etcd has answered with that status. */

@@ -296,7 +296,9 @@ public final class EtcdStore implements EntryStore {
         if (EtcdCalls.refused(cause, GrpcStatus.NOT_FOUND)) {
             leases.forget();
         }
-        return SwarmException.hasCode(cause, MemoryCodes.FULL) ? lastThatFitted(writes, cause) : Future.failedFuture(cause);
+        return SwarmException.hasCode(cause, MemoryCodes.FULL)
+                ? lastThatFitted(writes, cause)
+                : Future.failedFuture(cause);
     }
 
     /**

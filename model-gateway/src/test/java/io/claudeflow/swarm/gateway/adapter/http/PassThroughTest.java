@@ -40,7 +40,8 @@ class PassThroughTest {
 
     @Test
     void aRequestWithAFormatKeepsTheEffortOfTheOptions() {
-        var choice = new AgentModel.Choice("p", "ours", ModelApi.MESSAGES, "{\"output_config\":{\"effort\":\"low\"}}", List.of());
+        var choice = new AgentModel.Choice("p", "ours", ModelApi.MESSAGES, "{\"output_config\":{\"effort\":\"low\"}}",
+                List.of());
         var body = ModelRequest
                 .of(HttpMethod.POST, "/messages", null, Buffer.buffer("{\"output_config\":{\"format\":1}}"), choice)
                 .body()

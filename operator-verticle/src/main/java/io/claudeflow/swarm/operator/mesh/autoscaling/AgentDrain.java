@@ -83,7 +83,8 @@ public record AgentDrain(HivemindClient hivemind, ScalingState state, ScalePlan 
 
     /** Returns which agents are idle. */
     private Predicate<SwarmAgent> cordon(List<SwarmAgent> some, Duration lifetime) {
-        var busy = (HivemindReply.BusyAgents) hivemind.ask(new HivemindCommand.CordonAgents(uids(some), lifetime), TraceContext.unsampled());
+        var busy = (HivemindReply.BusyAgents) hivemind.ask(new HivemindCommand.CordonAgents(uids(some), lifetime),
+                TraceContext.unsampled());
         return among(busy.agentUids()).negate();
     }
 

@@ -52,7 +52,8 @@ public final class DeclaredAgents {
 
     /** Returns the UIDs of the agents that hold a step or are about to get one. */
     public Set<String> busy() {
-        return ((HivemindReply.BusyAgents) hivemind.ask(new HivemindCommand.CordonAgents(Set.of(), Duration.ZERO), TraceContext.unsampled())).agentUids();
+        return ((HivemindReply.BusyAgents) hivemind.ask(new HivemindCommand.CordonAgents(Set.of(), Duration.ZERO),
+                TraceContext.unsampled())).agentUids();
     }
 
     /** Removes the agent of a pod that is gone, so that its token is refused. Sends nothing for a pod that was never declared. */

@@ -140,7 +140,8 @@ public final class LedgerSync extends SyncLoop {
         for (int i = 0; i < gone.size(); i += TOGETHER) {
             var some = gone.subList(i, Math.min(i + TOGETHER, gone.size()));
             await(Future.all(some.stream()
-                    .map(uid -> hivemind.send(new CancelTask(uid, "the SwarmTask was deleted"), TraceContext.ofUid(uid)))
+                    .map(uid -> hivemind.send(new CancelTask(uid, "the SwarmTask was deleted"),
+                            TraceContext.ofUid(uid)))
                     .toList()));
             some.forEach(states::orphaned);
         }

@@ -92,7 +92,8 @@ public final class ArtifactSweep extends SyncLoop {
         // The cache is emptied when the operator stops.
         requireRunning();
         if (!deleted.isEmpty()) {
-            var found = (HivemindReply.FoundTasks) hivemind.ask(new HivemindCommand.FindTasks(deleted), TraceContext.unsampled());
+            var found = (HivemindReply.FoundTasks) hivemind.ask(new HivemindCommand.FindTasks(deleted),
+                    TraceContext.unsampled());
             deleted.removeAll(found.taskUids());
         }
         return deleted;
@@ -105,7 +106,8 @@ public final class ArtifactSweep extends SyncLoop {
         var spare = swarmTasks.spare(names);
         requireRunning();
         if (!spare.isEmpty()) {
-            var used = (HivemindReply.FoundTasks) hivemind.ask(new HivemindCommand.FindUploadsInUse(spare.keySet()), TraceContext.unsampled());
+            var used = (HivemindReply.FoundTasks) hivemind.ask(new HivemindCommand.FindUploadsInUse(spare.keySet()),
+                    TraceContext.unsampled());
             spare.keySet().removeAll(used.taskUids());
         }
         return new SpareUploads(spare.entrySet()

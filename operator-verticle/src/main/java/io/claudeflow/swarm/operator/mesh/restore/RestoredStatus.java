@@ -69,7 +69,10 @@ public record RestoredStatus(SwarmId swarm, Instant now) {
     /** The earlier conditions at the task's generation, with this swarm and the given facts in place of theirs. */
     private List<Condition> conditions(SwarmTask task, SwarmTaskStatus before, List<ConditionState> facts) {
         long generation = task.getMetadata().getGeneration();
-        var kept = before.conditions().stream().map(old -> old.edit().withObservedGeneration(generation).build()).toList();
+        var kept = before.conditions()
+                .stream()
+                .map(old -> old.edit().withObservedGeneration(generation).build())
+                .toList();
         var changed = Stream.concat(Stream.of(ClusterResolution.resolved(swarm.cluster())), facts.stream()).toList();
         return Conditions.replace(kept, Conditions.of(changed, before.conditions(), generation, now));
     }

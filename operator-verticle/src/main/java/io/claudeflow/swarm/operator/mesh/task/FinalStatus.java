@@ -30,7 +30,10 @@ final class FinalStatus {
     }
 
     static SwarmTaskStatus unfinished(SwarmTask task, SwarmTaskStatus status, Instant now) {
-        return with(task, status, TaskStatus.NOT_ENDED, now).phase(Phase.RUNNING).finishedAt(null).duration(null).build();
+        return with(task, status, TaskStatus.NOT_ENDED, now).phase(Phase.RUNNING)
+                .finishedAt(null)
+                .duration(null)
+                .build();
     }
 
     private static TaskStatusBuilder with(SwarmTask task, SwarmTaskStatus status, List<ConditionState> facts,

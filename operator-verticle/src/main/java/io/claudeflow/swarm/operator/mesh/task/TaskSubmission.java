@@ -24,8 +24,8 @@ final class TaskSubmission {
         var trace = span.context();
         try {
             hivemind.ask(new SubmitTask(task.ledgerUid(), TaskOrigin.KUBERNETES, meta.getNamespace(), meta.getName(),
-                            TaskSpecMapper.submitter(meta), meta.getGeneration(), spec, trace.header(),
-                            PersonName.printable(meta.getAnnotations().getOrDefault(PersonName.ANNOTATION, ""))),
+                    TaskSpecMapper.submitter(meta), meta.getGeneration(), spec, trace.header(),
+                    PersonName.printable(meta.getAnnotations().getOrDefault(PersonName.ANNOTATION, ""))),
                     trace);
             span.end();
         } catch (SwarmException e) {

@@ -73,7 +73,8 @@ class TaskStatusTest {
         return new TaskState("t", TaskOrigin.KUBERNETES, "lab", "t", 3, 9, TaskPhase.RUNNING, 1,
                 IntStream.range(0, agents).mapToObj(n -> "agent-" + n).toList(), 50, "1 of 2 steps have ended", BEGIN,
                 BEGIN, null, null, null, false, null, null, new CheckpointInfo(0, null, null, Duration.ZERO), List.of(),
-                List.of(new SubtaskState("p", SubtaskState.Phase.COMPLETED, 1, 1, List.of(), null)), List.of(), null, null, null, null, 0, TaskOutput.NONE);
+                List.of(new SubtaskState("p", SubtaskState.Phase.COMPLETED, 1, 1, List.of(), null)), List.of(), null,
+                null, null, null, 0, TaskOutput.NONE);
     }
 
     @Test

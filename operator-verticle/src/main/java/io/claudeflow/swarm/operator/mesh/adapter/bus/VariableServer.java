@@ -40,7 +40,8 @@ public final class VariableServer {
     }
 
     public Future<Bus.Registration> listen() {
-        return new Bus(vertx).serve(TaskVariables.CHANNEL, (request, _) -> recent.computeIfAbsent(request, this::start));
+        return new Bus(vertx).serve(TaskVariables.CHANNEL,
+                (request, _) -> recent.computeIfAbsent(request, this::start));
     }
 
     private Future<TaskVariables> start(TaskVariables.Request request) {
