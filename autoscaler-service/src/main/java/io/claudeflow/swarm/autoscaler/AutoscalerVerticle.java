@@ -77,7 +77,8 @@ public final class AutoscalerVerticle extends ServiceVerticle {
                 .server("monitoring", monitoring::listen)
                 .consumer("credentials", credentials::start, callers::known)
                 .consumer("hive-mind", hivemind::start)
-                .step("bus", busApi::start, _ -> busApi.stop())
+                .consumer("load", busApi::subscribeToLoad)
+                .consumer("bus", busApi::serveDecisions)
                 .step("prometheus", Future::succeededFuture, _ -> prometheus.close())
                 .every("sources", Duration.ofSeconds(Forecaster.STEP), () -> busApi.policy().ifPresent(policy -> {
                     prometheus.poll(policy);

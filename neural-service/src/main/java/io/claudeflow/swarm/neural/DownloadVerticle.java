@@ -18,6 +18,7 @@ import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,10 +51,7 @@ final class DownloadVerticle extends ServiceVerticle {
                 .step("download", () -> {
                     fetch(download, worker);
                     return Future.succeededFuture();
-                }, _ -> vertx.executeBlocking(() -> {
-                    worker.close();
-                    return true;
-                }).mapEmpty());
+                }, _ -> vertx.executeBlocking(Executors.callable(worker::close)).mapEmpty());
     }
 
     private void fetch(GgufDownload download, WorkerPool worker) {

@@ -11,10 +11,8 @@ import io.claudeflow.swarm.mesh.autoscaler.ScalingDecision;
 import io.claudeflow.swarm.mesh.autoscaler.ScalingPolicy;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +24,6 @@ public final class BusApiServer {
     private final String clusterUid;
     private final Autoscaler autoscaler;
     private final Consumer<LoadSample> recorder;
-    private final List<Bus.Registration> registrations = new CopyOnWriteArrayList<>();
     private volatile @Nullable ScalingPolicy policy;
     private volatile boolean heard;
 
@@ -38,16 +35,12 @@ public final class BusApiServer {
         this.recorder = recorder;
     }
 
-    public Future<Void> start() {
-        return bus.subscribe(AutoscalerChannels.LOAD, this::observe)
-                .map(registrations::add)
-                .compose(_ -> bus.serve(AutoscalerChannels.EVALUATE, (request, _) -> decide(request)))
-                .map(registrations::add)
-                .mapEmpty();
+    public Future<Bus.Registration> subscribeToLoad() {
+        return bus.subscribe(AutoscalerChannels.LOAD, this::observe);
     }
 
-    public Future<Void> stop() {
-        return Future.join(registrations.stream().map(Bus.Registration::end).toList()).mapEmpty();
+    public Future<Bus.Registration> serveDecisions() {
+        return bus.serve(AutoscalerChannels.EVALUATE, (request, _) -> decide(request));
     }
 
     public Optional<ScalingPolicy> policy() {

@@ -43,7 +43,8 @@ class AwaitedVotersTest extends TestLeader {
     }
 
     private static VotingRules rules(boolean secondEdition) {
-        return VotingRules.of(VotingRules.edition(new DecisionSettings(Map.of("deadline", "1h")), secondEdition));
+        var settings = new DecisionSettings(Map.of("deadline", "1h"));
+        return VotingRules.of(secondEdition ? VotingRules.edition(settings) : settings);
     }
 
     private static List<Voter> electorate() {

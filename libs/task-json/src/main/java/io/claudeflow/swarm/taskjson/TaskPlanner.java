@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Validates a task and applies its defaults, for every way of submitting a task. This class has no side effects. The hive-mind adds only the checks that
- * need its state: room in the ledger, the topology, the swarm's rules for votes, and the releases of its replicas.
+ * need its state: room in the ledger, the topology, and the swarm's rules for votes.
  */
 public final class TaskPlanner {
     private TaskPlanner() {}
@@ -52,14 +52,14 @@ public final class TaskPlanner {
     public static TaskSpec resolve(Object fields, TaskContext context) {
         var task = tree(fields);
         var spec = new TaskReader(JsonFields.ofTree(task)).read(context.place());
-        return switch (context.source().defaults) {
-            case NONE -> spec;
-            case SWARM -> spec.toBuilder()
+        return switch (context.source()) {
+            case PERSON, AGENT -> spec;
+            case SWARMTASK -> spec.toBuilder()
                     .strategy(strategy(spec, task.hasNonNull("strategy"), context.strategy()))
                     .consensus(TaskReader.withoutLearnedWeights(spec.consensus()))
                     .build();
-            case PARENT -> inherit(task, spec, context, false);
-            case PARENT_AND_INPUTS -> inherit(task, spec, context, true);
+            case SCRIPT -> inherit(task, spec, context, false);
+            case MODEL -> inherit(task, spec, context, true);
         };
     }
 

@@ -121,15 +121,15 @@ final class TaskRefusals {
     /** Null: no rule is broken. */
     static @Nullable Refused of(TaskSpec spec, TaskSource source) {
         var items = ItemSettings.of(spec.agentFields());
-        if (!source.trusted && items.reuse() != null) {
+        if (!source.trusted() && items.reuse() != null) {
             return new Refused(Reason.FORBIDDEN,
                     "reuse: an agent may not choose it, because other tasks rely on these results");
         }
-        if (!source.trusted && !spec.llm().tools().isEmpty()) {
+        if (!source.trusted() && !spec.llm().tools().isEmpty()) {
             return new Refused(Reason.FORBIDDEN,
                     "tools: an agent may not choose them; a task from swarm-agent submit inherits those of its parent");
         }
-        if (!source.usesKubernetes && spec.workspace().needsKubernetes()) {
+        if (!source.usesKubernetes() && spec.workspace().needsKubernetes()) {
             return invalid("inputs: each needs an upload; git and configMap are for SwarmTasks");
         }
         if (ExecutorType.of(spec.executor()).isEmpty()) {

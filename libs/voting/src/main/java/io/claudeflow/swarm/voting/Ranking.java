@@ -4,6 +4,7 @@ import io.claudeflow.swarm.voting.VotingRules.Ranked;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -72,20 +73,18 @@ final class Ranking {
     /** The option that beats each other one in a pair; null: there is none. */
     @Nullable
     Integer condorcet() {
-        return standing.stream()
-                .filter(one -> standing.stream()
-                        .allMatch(other -> one.equals(other) || beats[one][other] > beats[other][one]))
-                .findFirst()
-                .orElse(null);
+        return beatingAll(standing).orElse(null);
     }
 
     private List<Integer> best(List<Integer> winners) {
-        return winners.stream()
-                .filter(one -> winners.stream()
+        return beatingAll(winners).map(List::of).orElse(winners);
+    }
+
+    private Optional<Integer> beatingAll(List<Integer> among) {
+        return among.stream()
+                .filter(one -> among.stream()
                         .allMatch(other -> one.equals(other) || beats[one][other] > beats[other][one]))
-                .findFirst()
-                .map(List::of)
-                .orElse(winners);
+                .findFirst();
     }
 
     private List<Integer> most(long[] counts) {

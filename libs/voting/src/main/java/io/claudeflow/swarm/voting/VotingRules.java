@@ -162,9 +162,8 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     }
 
     /** Adds the edition of the rules to the settings of a decision. A new decision has the second one; stored decisions may have the first. */
-    public static DecisionSettings edition(DecisionSettings said, boolean second) {
+    public static DecisionSettings edition(DecisionSettings said) {
         var fields = new HashMap<>(said.fields());
-        fields.remove(EDITION);
         fields.remove(CHECK_RULES);
         fields.remove(PROOF);
         fields.remove(GROUPS);
@@ -172,9 +171,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         List.of(JUDGE, BASELINE, REQUIRE_PROOF, STOP_IF_PASSING, STOP_IF_MISSING, IN_TURN, PATCH_REVIEW, COMPARE_FIELD)
                 .forEach(field -> Optional.ofNullable(fields.remove(field))
                         .ifPresent(value -> fields.put(LOGGED + field, value)));
-        if (second) {
-            fields.put(EDITION, "2");
-        }
+        fields.put(EDITION, "2");
         return new DecisionSettings(fields);
     }
 
@@ -195,7 +192,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         return of(settings.or(CHECK_RULES, "true"));
     }
 
-    /** A copy with the limit of repairs. A limit of 0 is not stored, so that older replicas can read these rules. */
+    /** A copy with the limit of repairs. A limit of 0 is not stored, because rules without the field mean the same. */
     public VotingRules withRepairs(int limit) {
         return limit == 0 ? this : of(settings.or(LOGGED + REPAIRS, Integer.toString(limit)));
     }

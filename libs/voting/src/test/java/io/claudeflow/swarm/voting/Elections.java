@@ -66,7 +66,7 @@ final class Elections {
                 said.addAll(List.of("threshold", any(random, SHARES)));
             }
             var one = rules(said.toArray(String[]::new));
-            rules.add(VotingRules.of(VotingRules.edition(one.settings(), random.nextBoolean())));
+            rules.add(random.nextBoolean() ? VotingRules.of(VotingRules.edition(one.settings())) : one);
         }
         return rules;
     }

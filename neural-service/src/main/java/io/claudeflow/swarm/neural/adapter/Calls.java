@@ -4,7 +4,6 @@ import io.claudeflow.swarm.kit.trace.TraceContext;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.claudeflow.swarm.neural.work.Deadline;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -53,14 +52,10 @@ public final class Calls {
 
     /** The same result on the present Vert.x context. A reply on the bus does not need that, and is faster without it. */
     public <T> Future<T> onContext(Future<T> result) {
-        var context = context();
+        var context = vertx.getOrCreateContext();
         var answer = Promise.<T>promise();
         result.onComplete(done -> context.runOnContext(_ -> answer.handle(done)));
         return answer.future();
-    }
-
-    public Context context() {
-        return vertx.getOrCreateContext();
     }
 
     /** The caller's name if it is an agent. */

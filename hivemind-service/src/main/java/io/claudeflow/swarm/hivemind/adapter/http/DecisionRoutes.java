@@ -11,7 +11,6 @@ import io.claudeflow.swarm.voting.Decision;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import java.time.Duration;
-import java.util.function.Function;
 
 /** Handles {@code /v1/decisions}: reads requests, calls the leader and writes responses. */
 final class DecisionRoutes {
@@ -21,15 +20,14 @@ final class DecisionRoutes {
 
     static Future<HttpReply> serve(DecisionRequests leader, ApiRequest request, MultiMap said) {
         var caller = leader.caller(request.token());
+        if (!request.route().takesQuery()) {
+            QueryParameters.none(said);
+        }
         var body = request.body();
         return switch (request.route()) {
-            case PROPOSE -> {
-                QueryParameters.none(said);
-                yield leader.propose(caller, DecisionBody.draft(body, request.requestId()))
-                        .map(opened -> HttpReply
-                                .json(opened.created() ? 201 : 200, DecisionResponse.of(opened.decision()))
-                                .with("Location", PATH + opened.decision().decision().id()));
-            }
+            case PROPOSE -> leader.propose(caller, DecisionBody.draft(body, request.requestId()))
+                    .map(opened -> HttpReply.json(opened.created() ? 201 : 200, DecisionResponse.of(opened.decision()))
+                            .with("Location", PATH + opened.decision().decision().id()));
             case DECISION -> {
                 var look = Queries.look(said);
                 yield leader.read(caller, request.id(), look.patience(), look.index()).map(DecisionRoutes::shown);
@@ -40,45 +38,32 @@ final class DecisionRoutes {
                         HttpReply.json(200,
                                 DecisionResponse.Decisions.of(leader.list(caller, query.state(), query.limit()))));
             }
-            case VOTE -> {
-                QueryParameters.none(said);
-                yield leader.vote(caller, request.id(), DecisionBody.vote(body))
-                        .map(receipt -> HttpReply.json(201, receipt));
-            }
-            case BALLOTS -> {
-                QueryParameters.none(said);
-                yield leader.read(caller, request.id(), Duration.ZERO, 0)
-                        .compose(seen -> counted(seen, BallotsResponse::of));
-            }
-            case TALLY -> {
-                QueryParameters.none(said);
-                yield leader.read(caller, request.id(), Duration.ZERO, 0)
-                        .compose(seen -> counted(seen, DecisionResponse::tally));
-            }
-            case VETO -> act(leader, caller, request, said, Act.VETO, TaskChangeBody.reason(body), Duration.ZERO);
+            case VOTE -> leader.vote(caller, request.id(), DecisionBody.vote(body))
+                    .map(receipt -> HttpReply.json(201, receipt));
+            case BALLOTS -> leader.read(caller, request.id(), Duration.ZERO, 0)
+                    .map(seen -> HttpReply.json(200, BallotsResponse.of(counted(seen))));
+            case TALLY -> leader.read(caller, request.id(), Duration.ZERO, 0)
+                    .map(seen -> HttpReply.json(200, DecisionResponse.tally(counted(seen))));
+            case VETO -> leader.act(caller, request.id(), Act.VETO, TaskChangeBody.reason(body), Duration.ZERO)
+                    .map(DecisionRoutes::shown);
             case CANCEL_DECISION ->
-                act(leader, caller, request, said, Act.CANCEL, TaskChangeBody.reason(body), Duration.ZERO);
-            case EXTEND -> act(leader, caller, request, said, Act.EXTEND, "", DecisionBody.more(body));
+                leader.act(caller, request.id(), Act.CANCEL, TaskChangeBody.reason(body), Duration.ZERO)
+                        .map(DecisionRoutes::shown);
+            case EXTEND ->
+                leader.act(caller, request.id(), Act.EXTEND, "", DecisionBody.more(body)).map(DecisionRoutes::shown);
             default -> throw new IllegalStateException(request.route() + " is not about decisions");
         };
-    }
-
-    private static Future<HttpReply> act(DecisionRequests leader, DecisionRequests.Caller caller, ApiRequest request,
-            MultiMap said,
-            Act act, String reason, Duration more) {
-        QueryParameters.none(said);
-        return leader.act(caller, request.id(), act, reason, more).map(DecisionRoutes::shown);
     }
 
     private static HttpReply shown(Seen decision) {
         return HttpReply.json(200, DecisionResponse.of(decision));
     }
 
-    /** Fails with Forbidden while the decision is open, because votes are secret until it closes. */
-    private static Future<HttpReply> counted(Seen seen, Function<Decision, Object> shown) {
-        return seen.decision().open()
-                ? Future.failedFuture(
-                        new SwarmException(ErrorCode.FORBIDDEN, "ballots are shown once the decision is made"))
-                : Future.succeededFuture(HttpReply.json(200, shown.apply(seen.decision())));
+    /** Throws Forbidden while the decision is open, because votes are secret until it closes. */
+    private static Decision counted(Seen seen) {
+        if (seen.decision().open()) {
+            throw new SwarmException(ErrorCode.FORBIDDEN, "ballots are shown once the decision is made");
+        }
+        return seen.decision();
     }
 }

@@ -82,14 +82,8 @@ final class LeaderProxy {
                 .compose(call -> call.send(body)
                         .compose(LeaderProxy::reply)
                         .recover(cause -> failed(ErrorCode.INDETERMINATE, "the leader gave no answer", cause)))
-                .onComplete(answer -> {
-                    pending.remove(asked);
-                    if (answer.succeeded()) {
-                        asked.answer().tryComplete(answer.result());
-                    } else {
-                        asked.answer().tryFail(answer.cause());
-                    }
-                });
+                .onComplete(_ -> pending.remove(asked))
+                .onComplete(asked.answer()::tryComplete, asked.answer()::tryFail);
         return asked.answer().future();
     }
 

@@ -35,6 +35,14 @@ enum Route {
         this.text = text;
     }
 
+    /** The other routes refuse every query parameter. */
+    boolean takesQuery() {
+        return switch (this) {
+            case SUBMIT, LIST, READ, ITEMS, LOGS, DECISIONS, DECISION, USAGE, MESSAGE, EVENTS -> true;
+            default -> false;
+        };
+    }
+
     /** Returns the route's HTTP method and path. */
     @Override
     public String toString() {

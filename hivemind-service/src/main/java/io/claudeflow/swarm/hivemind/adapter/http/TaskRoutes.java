@@ -17,6 +17,9 @@ final class TaskRoutes {
     static Future<HttpReply> serve(TaskRequests leader, ApiRequest request, MultiMap said) {
         var caller = leader.caller(request.token())
                 .named(PersonName.ofHeader(request.routing().request().getHeader(PersonName.HEADER)));
+        if (!request.route().takesQuery()) {
+            QueryParameters.none(said);
+        }
         var body = request.body();
         return switch (request.route()) {
             case SUBMIT -> {
@@ -25,52 +28,33 @@ final class TaskRoutes {
                 yield leader.submit(caller, TaskBody.read(body, request.requestId(), trace, caller.person()), wait)
                         .map(TaskRoutes::created);
             }
-            case READ -> leader.read(caller, request.id(), Queries.wait(said))
-                    .map(TaskResponse::of)
-                    .map(task -> HttpReply.json(200, task));
-            case PLACEMENT -> {
-                QueryParameters.none(said);
-                yield leader.placement(caller, request.id())
-                        .map(PlacementResponse::of)
-                        .map(answer -> HttpReply.json(200, answer));
-            }
+            case READ -> leader.read(caller, request.id(), Queries.wait(said)).map(task -> shown(200, task));
+            case PLACEMENT -> leader.placement(caller, request.id())
+                    .map(placement -> HttpReply.json(200, PlacementResponse.of(placement)));
             case LIST -> Future.succeededFuture(
                     HttpReply.json(200, TaskResponse.Tasks.of(leader.list(caller, Queries.tasks(said)))));
-            case CANCEL -> {
-                QueryParameters.none(said);
-                yield leader.cancel(caller, request.id(), TaskChangeBody.reason(body))
-                        .map(TaskResponse::of)
-                        .map(task -> HttpReply.json(202, task));
-            }
-            case CHANGE -> {
-                QueryParameters.none(said);
-                yield leader.change(caller, request.id(), TaskChangeBody.change(body))
-                        .map(TaskResponse::of)
-                        .map(task -> HttpReply.json(200, task));
-            }
-            case RETRY -> {
-                QueryParameters.none(said);
-
-                yield leader.retry(caller, request.id(), TaskChangeBody.retry(body))
-                        .map(task -> HttpReply.json(202, TaskResponse.of(task)));
-            }
+            case CANCEL ->
+                leader.cancel(caller, request.id(), TaskChangeBody.reason(body)).map(task -> shown(202, task));
+            case CHANGE ->
+                leader.change(caller, request.id(), TaskChangeBody.change(body)).map(task -> shown(200, task));
+            case RETRY -> leader.retry(caller, request.id(), TaskChangeBody.retry(body)).map(task -> shown(202, task));
             case ITEMS ->
                 leader.items(caller, request.id(), Queries.items(said)).map(items -> HttpReply.json(200, items));
             case LOGS -> leader.logs(caller, request.id(), Queries.logs(said)).map(logs -> HttpReply.json(200, logs));
-            case CONVERSATIONS -> {
-                QueryParameters.none(said);
-                yield leader.conversations(caller, request.id())
-                        .map(found -> HttpReply.json(200,
-                                Map.of("task", TaskResponse.of(found.task()), "conversations", found.steps())));
-            }
+            case CONVERSATIONS -> leader.conversations(caller, request.id())
+                    .map(found -> HttpReply.json(200,
+                            Map.of("task", TaskResponse.of(found.task()), "conversations", found.steps())));
             case APPROVAL -> {
-                QueryParameters.none(said);
                 var decision = TaskChangeBody.approval(body);
                 yield leader.decide(caller, request.id(), decision.id(), decision.approved(), decision.reason())
-                        .map(task -> HttpReply.json(200, TaskResponse.of(task)));
+                        .map(task -> shown(200, task));
             }
             default -> throw new IllegalStateException(request.route() + " is not about tasks");
         };
+    }
+
+    private static HttpReply shown(int status, TaskRequests.Seen task) {
+        return HttpReply.json(status, TaskResponse.of(task));
     }
 
     private static HttpReply created(Submitted submitted) {

@@ -114,7 +114,7 @@ public final class CandidateAnswers {
             waiting.put(task.uid(), needed);
             return false;
         }
-        var logged = VotingRules.of(VotingRules.edition(rules.settings(), true));
+        var logged = VotingRules.of(VotingRules.edition(rules.settings()));
         log.insist(new LedgerCommand.Elect(task.uid(), patches ? PatchSettings.withPatchRules(task, logged) : logged,
                 electorate));
         return true;

@@ -98,7 +98,7 @@ public final class DecisionService implements DecisionRequests {
     }
 
     private LedgerCommand.OpenDecision open(Caller caller, Draft draft) {
-        var rules = VotingRules.of(VotingRules.edition(draft.settings().over(view.settings().consensus()), true));
+        var rules = VotingRules.of(VotingRules.edition(draft.settings().over(view.settings().consensus())));
         var electorate = electorate(rules, draft.requestId(), _ -> true);
         int least = least(rules);
         if (electorate.size() < least) {

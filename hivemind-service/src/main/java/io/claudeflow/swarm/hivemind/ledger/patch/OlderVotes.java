@@ -75,7 +75,7 @@ public final class OlderVotes {
         return lacksProof(rules) ? List.of(Collections.min(shown)) : List.of();
     }
 
-    /** A leader of release 0.5.0 marks the ballot of a judge that has failed only by these words, and replicas of that release recognise only them. */
+    /** A leader of release 0.5.0 has marked the stored ballot of a judge that has failed only by these words. */
     static boolean isOfFailedJudge(Ballot ballot) {
         return ballot.reason().startsWith("the judge gave no verdict: ");
     }

@@ -47,7 +47,7 @@ class CheckRulesTest {
                 .consensus(new DecisionSettings(
                         Map.of("candidates", "" + candidates, "check.task", "test", "baseline", "" + baseline)))
                 .build();
-        rules = VotingRules.of(VotingRules.edition(AnswerVote.rules(spec, DecisionSettings.NONE).settings(), true));
+        rules = VotingRules.of(VotingRules.edition(AnswerVote.rules(spec, DecisionSettings.NONE).settings()));
         ledger.apply(new LedgerCommand.Lead(1, 0, 5_000),
                 new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 9)), Long.MAX_VALUE),
                 Samples.submit("t", TaskOrigin.KUBERNETES, spec),

@@ -112,7 +112,7 @@ class DecisionTest {
     }
 
     private static VotingRules second(String... said) {
-        return VotingRules.of(VotingRules.edition(rules(said).settings(), true));
+        return VotingRules.of(VotingRules.edition(rules(said).settings()));
     }
 
     @Test

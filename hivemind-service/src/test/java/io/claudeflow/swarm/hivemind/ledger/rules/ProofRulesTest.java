@@ -62,7 +62,7 @@ class ProofRulesTest {
                 .workspace(new Workspace(List.of(new Workspace.Input("", "sha256:0", null, null, null)), null, null))
                 .consensus(new DecisionSettings(settings).or("candidates", "" + candidates).or("check.task", "test"))
                 .build();
-        var rules = VotingRules.of(VotingRules.edition(AnswerVote.rules(spec, DecisionSettings.NONE).settings(), true))
+        var rules = VotingRules.of(VotingRules.edition(AnswerVote.rules(spec, DecisionSettings.NONE).settings()))
                 .withCheckRules()
                 .withRepairs(repairs);
         ledger.apply(new LedgerCommand.Lead(1, 0, 5_000),

@@ -49,7 +49,7 @@ class RepairsTest {
 
     private void elect(int repairs) {
         var rules = VotingRules.of(
-                VotingRules.edition(AnswerVote.rules(ledger.task("t").spec(), DecisionSettings.NONE).settings(), true));
+                VotingRules.edition(AnswerVote.rules(ledger.task("t").spec(), DecisionSettings.NONE).settings()));
         ledger.apply(
                 new LedgerCommand.Elect("t", rules.withCheckRules().withRepairs(repairs),
                         PatchSettings.electorate(rules)));

@@ -51,7 +51,7 @@ final class TestVote {
 
     private void elect() {
         var rules = VotingRules
-                .of(VotingRules.edition(AnswerVote.rules(task().spec(), DecisionSettings.NONE).settings(), true));
+                .of(VotingRules.edition(AnswerVote.rules(task().spec(), DecisionSettings.NONE).settings()));
         ledger.apply(new LedgerCommand.Elect("t",
                 PatchSettings.withPatchRules(task(), rules),
                 PatchSettings.electorate(rules)));

@@ -33,6 +33,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -188,10 +189,8 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
     /** Reads the keys again, and finds out whether the models can be used. It makes no call that a provider would charge for. */
     public Future<NeuralReply.ModelStatus> refresh() {
         parts.admissions().report().onComplete(spent -> budgetSpent = spent.result());
-        return parts.vertx().executeBlocking(() -> {
-            parts.keys().read();
-            return true;
-        }, false)
+        return parts.vertx()
+                .executeBlocking(Executors.callable(parts.keys()::read), false)
                 .map(_ -> providers.trouble(parts.admissions().now())
                         .orElse(new NeuralReply.ModelStatus(
                                 budgetSpent.isEmpty() ? NeuralReply.ModelState.READY : NeuralReply.ModelState.FAILED,
@@ -199,9 +198,6 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
     }
 
     public Future<Void> close() {
-        return parts.vertx().executeBlocking(() -> {
-            tools.close();
-            return true;
-        }, false).mapEmpty();
+        return parts.vertx().executeBlocking(Executors.callable(tools::close), false).mapEmpty();
     }
 }

@@ -1,8 +1,6 @@
 package io.claudeflow.swarm.gateway.adapter.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.vertx.core.MultiMap;
@@ -106,12 +104,7 @@ final class UsageMeter {
 
     /** Returns whether the JSON is a chunk of a chat that has the usage and no choices. */
     private boolean read(String text) {
-        JsonNode json;
-        try {
-            json = Json.MAPPER.readTree(text);
-        } catch (JsonProcessingException e) {
-            return false;
-        }
+        var json = ErrorBodies.parse(text);
         var usage = ProviderQuirks.USAGE_PLACES.stream()
                 .map(json::at)
                 .filter(JsonNode::isObject)

@@ -37,7 +37,7 @@ public final class BusApiServer {
         if (!caughtUp.isComplete()) {
             bus.publish(NeuralChannels.EVENTS, started);
         }
-        return Future.fromCompletionStage(caughtUp.toCompletionStage(), calls.context())
+        return calls.onContext(caughtUp)
                 .compose(_ -> bus.serve(NeuralChannels.SERVICE, this::answer))
                 .onSuccess(_ -> bus.publish(NeuralChannels.EVENTS, started));
     }

@@ -30,7 +30,7 @@ final class JobResults {
     /** Ended tasks must not fill the ledger while the memory is away, so it then drops a job without its archive, unless the job has an uncollected table. */
     private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
-    /** A full memory refuses the commands, and so does a service of an earlier release. */
+    /** A full memory refuses the commands. */
     private static final Duration REFUSAL_INTERVAL = Duration.ofMinutes(5);
     /** New work may be waiting for the room of an uncollected table, so the swarm has to notice soon that the table can go. */
     private static final Duration HELD_INTERVAL = Duration.ofSeconds(30);

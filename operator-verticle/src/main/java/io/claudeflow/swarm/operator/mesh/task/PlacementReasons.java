@@ -61,7 +61,7 @@ final class PlacementReasons {
                     last.put(uid, placement);
                 }
             } catch (SwarmException | TimeoutException e) {
-                // There is no leader, or one of an older release that does not know the command: the previous reason stays.
+                // No leader has answered, so the previous reason stays.
             }
         }
         return last.get(uid);
