@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.documents.convert;
 
+import io.claudeflow.swarm.documents.EnglishNumbers;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +12,8 @@ final class Numerals {
     static final String APPROXIMATED = "some paragraphs are numbered in a format that is not supported, so the model got their numbers as digits";
     /** It also bounds the length of a number whose letter is repeated. */
     private static final int MAX_WITHOUT_DIGITS = 32_767;
-    private static final List<String> ROMAN = words("M CM D CD C XC L XL X IX V IV I");
+    private static final List<String> ROMAN = List.of("M CM D CD C XC L XL X IX V IV I".split(" "));
     private static final List<Integer> ROMAN_VALUES = List.of(1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1);
-    private static final List<String> UNITS = words(
-            "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen");
-    private static final List<String> TENS = words("twenty thirty forty fifty sixty seventy eighty ninety");
-    private static final Map<String, String> IRREGULAR_ORDINALS = Map.of("one", "first", "two", "second", "three",
-            "third",
-            "five", "fifth", "eight", "eighth", "nine", "ninth", "twelve", "twelfth");
     private static final String LATIN = "abcdefghijklmnopqrstuvwxyz";
     private static final String RUSSIAN = "абвгдежзиклмнопрстуфхцчшщыэюя";
     private static final String CHINESE = "〇一二三四五六七八九";
@@ -62,8 +56,8 @@ final class Numerals {
             case "russianLower" -> repeated(number, RUSSIAN);
             case "russianUpper" -> repeated(number, RUSSIAN).toUpperCase(Locale.ROOT);
             case "chicago" -> repeated(number, "*†‡§");
-            case "cardinalText" -> isEnglish(language) ? capitalized(cardinalWords(number)) : null;
-            case "ordinalText" -> isEnglish(language) ? capitalized(ordinalWords(number)) : null;
+            case "cardinalText" -> isEnglish(language) ? capitalized(EnglishNumbers.cardinal(number)) : null;
+            case "ordinalText" -> isEnglish(language) ? capitalized(EnglishNumbers.ordinal(number)) : null;
             case "decimalEnclosedCircle" -> enclosed(number, '①');
             case "decimalEnclosedParen" -> enclosed(number, '⑴');
             case "decimalEnclosedFullstop" -> enclosed(number, '⒈');
@@ -116,34 +110,11 @@ final class Numerals {
         return (CHINESE.charAt(number / 10) + "十" + CHINESE.charAt(number % 10)).replaceAll("^〇十|^一|〇$", "");
     }
 
-    private static String cardinalWords(int number) {
-        if (number < UNITS.size()) {
-            return UNITS.get(number);
-        }
-        if (number < 100) {
-            return TENS.get(number / 10 - 2) + (number % 10 == 0 ? "" : "-" + UNITS.get(number % 10));
-        }
-        int unit = number < 1000 ? 100 : 1000;
-        return cardinalWords(number / unit) + (unit == 100 ? " hundred" : " thousand")
-                + (number % unit == 0 ? "" : " " + cardinalWords(number % unit));
-    }
-
-    private static String ordinalWords(int number) {
-        var cardinal = cardinalWords(number);
-        var last = cardinal.replaceFirst(".*[ -]", "");
-        return cardinal.substring(0, cardinal.length() - last.length())
-                + IRREGULAR_ORDINALS.getOrDefault(last, last.replaceFirst("y$", "ie") + "th");
-    }
-
     private static String capitalized(String text) {
         return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     private static String padded(String digits, int width) {
         return "0".repeat(Math.max(0, width - digits.length())) + digits;
-    }
-
-    private static List<String> words(String text) {
-        return List.of(text.split(" ", -1));
     }
 }

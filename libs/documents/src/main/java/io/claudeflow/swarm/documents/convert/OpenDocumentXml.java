@@ -59,19 +59,13 @@ final class OpenDocumentXml {
 
     /** Writes out check boxes and drop-down lists: the controls of LibreOffice's forms, and the fields that it has taken over from Word. */
     static void showForm(Document xml, Findings findings) {
-        var boxes = new HashMap<String, Boolean>();
-        OfficeXml.all(xml, "checkbox")
-                .forEach(box -> boxes.put(id(box), OfficeXml.attribute(box, "current-state").equals("checked")));
-        OfficeXml.all(xml, "radio")
-                .forEach(box -> boxes.put(id(box), OfficeXml.attribute(box, "current-selected").equals("true")));
-        var labels = new HashMap<String, String>();
-        Stream.of("checkbox", "radio")
-                .flatMap(name -> OfficeXml.all(xml, name).stream())
-                .forEach(box -> labels.put(id(box), OfficeXml.attribute(box, "label")));
+        var boxes = new HashMap<String, String>();
+        OfficeXml.all(xml, "checkbox").forEach(box -> boxes.put(id(box), labelled(box, "current-state", "checked")));
+        OfficeXml.all(xml, "radio").forEach(box -> boxes.put(id(box), labelled(box, "current-selected", "true")));
         for (var control : OfficeXml.all(xml, "control")) {
-            var id = OfficeXml.attribute(control, "control");
-            if (boxes.containsKey(id)) {
-                show(control, FormField.box(boxes.get(id)) + labels.get(id), findings);
+            var box = boxes.get(OfficeXml.attribute(control, "control"));
+            if (box != null) {
+                show(control, box, findings);
             }
         }
         // Tika skips the text of LibreOffice's newer controls.
@@ -88,6 +82,10 @@ final class OpenDocumentXml {
                 show(field, FormField.choice(parameters(field, "Dropdown_ListEntry"), chosen), findings);
             }
         }
+    }
+
+    private static String labelled(Element box, String attribute, String ticked) {
+        return FormField.box(OfficeXml.attribute(box, attribute).equals(ticked)) + OfficeXml.attribute(box, "label");
     }
 
     private static String id(Element control) {

@@ -40,7 +40,9 @@ final class WordXml {
         OfficeXml.all(xml, "vanish")
                 .stream()
                 .filter(flag -> !OfficeXml.attribute(flag, "val").matches("0|false|off"))
-                .forEach(flag -> mark(flag, "[hidden: ", "]"));
+                .flatMap(flag -> texts(flag).stream())
+                .filter(text -> !text.getTextContent().isBlank())
+                .forEach(text -> text.setTextContent("[hidden: " + text.getTextContent() + "]"));
         markNotes(xml);
     }
 
@@ -178,12 +180,6 @@ final class WordXml {
     private static List<Element> texts(Element property) {
         var run = property.getParentNode().getParentNode();
         return "r".equals(run.getLocalName()) ? OfficeXml.all(run, "t") : List.of();
-    }
-
-    private static void mark(Element property, String before, String after) {
-        texts(property).stream()
-                .filter(text -> !text.getTextContent().isBlank())
-                .forEach(text -> text.setTextContent(before + text.getTextContent() + after));
     }
 
     private static void replace(Element element, String text) {

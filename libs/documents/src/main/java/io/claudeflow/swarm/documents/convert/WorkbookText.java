@@ -21,9 +21,7 @@ final class WorkbookText {
         var rows = new ArrayList<List<String>>();
         var unmarked = new ArrayList<>(sheet.hiddenColumns());
         for (var row : sheet.rows()) {
-            var begun = unmarked.stream()
-                    .filter(column -> column < row.cells().size() && !row.cells().get(column).isBlank())
-                    .toList();
+            var begun = unmarked.stream().filter(column -> !row.cell(column).isBlank()).toList();
             var cells = row.hidden() || !begun.isEmpty() ? new ArrayList<>(row.cells()) : row.cells();
             begun.forEach(column -> cells.set(column, HIDDEN_COLUMN + cells.get(column)));
             unmarked.removeAll(begun);

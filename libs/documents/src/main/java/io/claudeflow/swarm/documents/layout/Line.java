@@ -20,15 +20,12 @@ record Line(List<Word> cells, double baseline, double size) {
     static List<Line> of(List<Word> words) {
         var lines = new ArrayList<Line>();
         var sorted = words.stream().sorted(Comparator.comparingDouble(Word::baseline)).toList();
-        int from = 0;
-        for (int to = 1; to <= sorted.size(); to++) {
-            if (to == sorted.size()
-                    || step(sorted, to) > MAX_OFFSET * Math.max(sorted.get(to).size(), sorted.get(to - 1).size())) {
-                split(sorted.subList(from, to), lines);
-                from = to;
-            }
-        }
+        Word.runs(sorted, (word, next) -> !isBelow(next, word)).forEach(run -> split(run, lines));
         return lines;
+    }
+
+    private static boolean isBelow(Word word, Word other) {
+        return word.baseline() - other.baseline() > MAX_OFFSET * Math.max(word.size(), other.size());
     }
 
     /** Splits at the widest step, so that a label stays with its value although text in the margin is between two lines. */

@@ -22,13 +22,9 @@ final class SpacedLetters {
         if (glyphs.stream().filter(Word::spaceAfter).count() * MAX_GLYPHS_PER_SPACE < glyphs.size()) {
             return;
         }
-        int from = 0;
-        for (int to = 1; to <= glyphs.size(); to++) {
-            if (to == glyphs.size() || !areSpaced(glyphs.get(to - 1), glyphs.get(to))) {
-                if (to - from >= MIN_GLYPHS) {
-                    close(glyphs.subList(from, to));
-                }
-                from = to;
+        for (var run : Word.runs(glyphs, SpacedLetters::areSpaced)) {
+            if (run.size() >= MIN_GLYPHS) {
+                close(run);
             }
         }
     }

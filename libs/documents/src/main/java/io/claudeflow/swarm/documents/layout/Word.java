@@ -78,15 +78,22 @@ public record Word(String text, double left, double right, double baseline, doub
 
     /** Joins each sequence of words in which every two neighbours pass the test. */
     static List<Word> joinWhere(List<Word> words, BiPredicate<Word, Word> together, String separator) {
-        var joined = new ArrayList<Word>();
+        return runs(words, together).stream()
+                .map(run -> run.size() == 1 ? run.getFirst() : join(run, separator))
+                .toList();
+    }
+
+    /** Divides the words into the sequences in which every two neighbours pass the test. The sequences are views of the list. */
+    static List<List<Word>> runs(List<Word> words, BiPredicate<Word, Word> together) {
+        var runs = new ArrayList<List<Word>>();
         int from = 0;
         for (int to = 1; to <= words.size(); to++) {
             if (to == words.size() || !together.test(words.get(to - 1), words.get(to))) {
-                joined.add(to - from == 1 ? words.get(from) : join(words.subList(from, to), separator));
+                runs.add(words.subList(from, to));
                 from = to;
             }
         }
-        return joined;
+        return runs;
     }
 
     static double medianSize(List<Word> words) {

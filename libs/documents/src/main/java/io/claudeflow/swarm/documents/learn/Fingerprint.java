@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.learn;
 
+import io.claudeflow.swarm.documents.source.Characters;
 import io.claudeflow.swarm.documents.source.Readings;
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -47,7 +48,7 @@ final class Fingerprint {
 
     /** Two characters of Chinese are a word. */
     private static boolean counts(String folded) {
-        return folded.length() >= MIN_LETTERS || folded.length() > 1 && !Readings.joins(folded.codePointAt(0));
+        return folded.length() >= MIN_LETTERS || folded.length() > 1 && !Characters.joins(folded.codePointAt(0));
     }
 
     private static char hash(String folded) {

@@ -122,15 +122,8 @@ final class Labels {
     /** Those of the keys that are of the most telling side on which this document has any of them. */
     List<String> ofFirstSide(List<String> keys) {
         for (var side : Side.values()) {
-            var ofSide = new ArrayList<String>();
-            boolean present = false;
-            for (var key : keys) {
-                if (key.charAt(0) == side.letter) {
-                    ofSide.add(key);
-                    present = present || !at(key).isEmpty();
-                }
-            }
-            if (present) {
+            var ofSide = keys.stream().filter(key -> key.charAt(0) == side.letter).toList();
+            if (ofSide.stream().anyMatch(key -> !at(key).isEmpty())) {
                 return ofSide;
             }
         }

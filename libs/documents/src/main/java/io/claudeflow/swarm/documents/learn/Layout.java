@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.learn;
 
+import io.claudeflow.swarm.documents.source.Characters;
 import io.claudeflow.swarm.documents.source.Readings;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +95,7 @@ final class Layout {
 
     private boolean joins(int at) {
         // The ordinal sign of "Nº17" is a letter.
-        return at < text.length() && text.charAt(at) != 'º' && Readings.joins(text.codePointAt(at));
+        return at < text.length() && text.charAt(at) != 'º' && Characters.joins(text.codePointAt(at));
     }
 
     private static boolean isLetterOrMark(int character) {

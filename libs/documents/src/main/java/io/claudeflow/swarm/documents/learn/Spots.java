@@ -2,6 +2,7 @@ package io.claudeflow.swarm.documents.learn;
 
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.claudeflow.swarm.documents.source.Characters;
 import io.claudeflow.swarm.documents.source.Readings;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -72,11 +73,7 @@ final class Spots {
         if (text.startsWith("%", number.end()) || text.startsWith(" %", number.end())) {
             return "%";
         }
-        int at = number.start();
-        while (at < number.end() && Character.isDigit(text.charAt(at))) {
-            at++;
-        }
-        return at == number.end() ? "9" : ".";
+        return Characters.endOfDigits(text, number.start()) >= number.end() ? "9" : ".";
     }
 
     private static BigDecimal plain(BigDecimal number) {
@@ -104,10 +101,7 @@ final class Spots {
 
     /** The century, and the order of day and month as far as the date shows it. */
     private static String traits(LocalDate date, String written) {
-        int end = 0;
-        while (end < written.length() && Character.isDigit(written.charAt(end))) {
-            end++;
-        }
+        int end = Characters.endOfDigits(written, 0);
         int first = end == 0 || end > 2 || date.getDayOfMonth() == date.getMonthValue()
                 ? 0
                 : Integer.parseInt(written, 0, end, 10);

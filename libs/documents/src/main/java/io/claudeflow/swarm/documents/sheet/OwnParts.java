@@ -18,19 +18,8 @@ public final class OwnParts {
 
     private OwnParts() {}
 
-    static Sheet without(Sheet sheet) {
-        var rows = without(sheet.rows());
-        var hidden = sheet.hiddenColumns()
-                .stream()
-                .filter(column -> rows.stream()
-                        .anyMatch(row -> column < row.cells().size() && !row.cells().get(column).isBlank()))
-                .toList();
-        return new Sheet(rows, sheet.notes().stream().filter(note -> !note.endsWith(CONFIRMATION_NOTE)).toList(),
-                sheet.formulaWarnings(), sheet.wideCells(), hidden, sheet.showsFormulas(), sheet.truncated());
-    }
-
     /** Empties the column of the keys, and that of the confirmations unless a person has used it. */
-    private static List<Sheet.Row> without(List<Sheet.Row> rows) {
+    static List<Sheet.Row> without(List<Sheet.Row> rows) {
         for (var header : rows) {
             var cells = header.cells();
             int key = IntStream.range(0, cells.size())
@@ -42,8 +31,7 @@ public final class OwnParts {
                         cells.lastIndexOf(CONFIRMATION_HEADING + SUFFIX));
                 boolean unused = confirmations >= 0 && rows.stream()
                         .filter(row -> row.number() > header.number())
-                        .allMatch(
-                                row -> row.cells().size() <= confirmations || row.cells().get(confirmations).isEmpty());
+                        .allMatch(row -> row.cell(confirmations).isEmpty());
                 return rows.stream()
                         .map(row -> row.number() < header.number()
                                 ? row

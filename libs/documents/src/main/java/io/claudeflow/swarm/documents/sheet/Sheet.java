@@ -2,7 +2,6 @@ package io.claudeflow.swarm.documents.sheet;
 
 import java.util.List;
 import java.util.Map;
-import org.apache.poi.ss.util.CellReference;
 
 /**
  * The content of one sheet.
@@ -23,10 +22,10 @@ public record Sheet(List<Row> rows, List<String> notes, List<String> formulaWarn
      * @param number as Excel shows it, from 1
      * @param values those of the cells that are no texts, by their column; empty unless the reader has asked for them
      */
-    public record Row(int number, List<String> cells, Map<Integer, CellValue> values, boolean hidden) {}
-
-    /** As a spreadsheet names the column with this index from 0. */
-    public static String columnLetters(int column) {
-        return CellReference.convertNumToColString(column);
+    public record Row(int number, List<String> cells, Map<Integer, CellValue> values, boolean hidden) {
+        /** Returns an empty text for a column beyond the row's end. */
+        public String cell(int column) {
+            return column < cells.size() ? cells.get(column) : "";
+        }
     }
 }

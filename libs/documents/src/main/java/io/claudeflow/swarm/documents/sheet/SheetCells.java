@@ -73,15 +73,17 @@ final class SheetCells extends XMLFilterImpl implements XSSFSheetXMLHandler.Shee
 
     Sheet sheet(List<String> textBoxes) {
         notes.addAll(textBoxes);
+        notes.removeIf(note -> note.endsWith(OwnParts.CONFIRMATION_NOTE));
         formulas.placeholders().forEach(this::showFormula);
         merged.forEach(this::fillDown);
-        return new Sheet(List.copyOf(rows.values()), notes, formulas.warnings(), wideCells, hiddenWithCells(),
+        var kept = OwnParts.without(List.copyOf(rows.values()));
+        return new Sheet(kept, notes, formulas.warnings(), wideCells, hiddenWithCells(kept),
                 !formulas.placeholders().isEmpty(), isFull());
     }
 
-    private List<Integer> hiddenWithCells() {
+    private List<Integer> hiddenWithCells(List<Sheet.Row> kept) {
         var found = new BitSet();
-        for (var row : rows.values()) {
+        for (var row : kept) {
             for (int at = hiddenColumns.nextSetBit(0); at >= 0
                     && at < row.cells().size(); at = hiddenColumns.nextSetBit(at + 1)) {
                 found.set(at, found.get(at) || !row.cells().get(at).isBlank());

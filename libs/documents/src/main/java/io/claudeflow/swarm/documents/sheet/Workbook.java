@@ -107,7 +107,7 @@ public final class Workbook implements Closeable {
                         cells.setContentHandler(new XSSFSheetXMLHandler(styles, sheets.getSheetComments(), strings,
                                 cells, new ExactFormats(datesFrom1904), false));
                         parse(content, cells);
-                        return OwnParts.without(cells.sheet(texts(sheets.getShapes())));
+                        return cells.sheet(texts(sheets.getShapes()));
                     }
                 }
             }
@@ -116,7 +116,7 @@ public final class Workbook implements Closeable {
                 throw new IOException(e.getMessage(), e);
             }
         }
-        return OwnParts.without(cells.sheet(List.of()));
+        return cells.sheet(List.of());
     }
 
     private static List<String> texts(@Nullable List<XSSFShape> shapes) {

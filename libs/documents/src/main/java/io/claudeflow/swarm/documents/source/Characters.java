@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Classifies and folds the characters of a text. */
-final class Characters {
+public final class Characters {
     private static final int ASCII = 128;
     /** The scripts in which a word may follow another word, or a particle, without a space. */
     private static final Set<Character.UnicodeScript> UNSPACED = Set.of(Character.UnicodeScript.HAN,
@@ -26,7 +26,7 @@ final class Characters {
         return character < ASCII ? character >= '0' && character <= '9' : Character.isDigit(character);
     }
 
-    static int endOfDigits(String text, int start) {
+    public static int endOfDigits(String text, int start) {
         int end = start;
         while (isDigit(text, end)) {
             end++;
@@ -44,8 +44,8 @@ final class Characters {
                 || Character.getType(character) == Character.COMBINING_SPACING_MARK;
     }
 
-    /** Whether it forms one word with a neighbour of the same kind. */
-    static boolean joins(int character) {
+    /** Whether the character is a letter, a digit or an accent of a script that has spaces between its words. */
+    public static boolean joins(int character) {
         return isSignificant(character)
                 && (character < ASCII || !UNSPACED.contains(Character.UnicodeScript.of(character)));
     }

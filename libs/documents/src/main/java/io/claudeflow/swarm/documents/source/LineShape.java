@@ -123,8 +123,7 @@ record LineShape(List<Part> parts, int cells, int separators) {
                 break;
             }
         }
-        parts.add(new Part(tokens.get(from).kind() == Kind.TEXT ? Kind.TEXT : tokens.get(from).kind(),
-                tokens.get(from).start(), tokens.get(to - 1).end()));
+        parts.add(new Part(tokens.get(from).kind(), tokens.get(from).start(), tokens.get(to - 1).end()));
         tokens.subList(to, tokens.size()).stream().filter(token -> token.kind() != Kind.TEXT).forEach(parts::add);
     }
 

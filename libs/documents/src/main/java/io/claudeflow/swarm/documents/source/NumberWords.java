@@ -1,5 +1,9 @@
 package io.claudeflow.swarm.documents.source;
 
+import static io.claudeflow.swarm.documents.EnglishNumbers.TENS;
+import static io.claudeflow.swarm.documents.EnglishNumbers.UNITS;
+
+import io.claudeflow.swarm.documents.EnglishNumbers;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -10,13 +14,6 @@ import java.util.stream.Stream;
 
 /** Small numbers in words: English ones up to 99, and German, French and Spanish ones up to 12. */
 final class NumberWords {
-    private static final List<String> UNITS = List
-            .of(("zero one two three four five six seven eight nine ten eleven twelve thirteen "
-                    + "fourteen fifteen sixteen seventeen eighteen nineteen").split(" "));
-    private static final List<String> TENS = List
-            .of("twenty thirty forty fifty sixty seventy eighty ninety".split(" "));
-    private static final List<String> ORDINALS = List
-            .of("first second third fourth fifth sixth seventh eighth ninth tenth".split(" "));
     /** From 1 on. Some are words of other languages, such as "once", so they count only beside the other words of a text. */
     private static final List<List<String>> OTHERS = Stream
             .of("ein zwei drei vier fünf sechs sieben acht neun zehn elf zwölf",
@@ -26,6 +23,7 @@ final class NumberWords {
             .toList();
     private static final List<String> ONES = List.of("eine", "einem", "einen", "einer", "une", "una");
     private static final int LIMIT = 100;
+    private static final int MAX_ANNIVERSARY = 10;
     private static final Map<String, Integer> ENGLISH = english();
     private static final String SCALE = "(?:hundred|thousand|million|billion)";
     /** The end of a larger number matches together with the word before it, and so is no small number. */
@@ -45,16 +43,11 @@ final class NumberWords {
 
     private static Map<String, Integer> english() {
         var numbers = new HashMap<String, Integer>();
-        IntStream.range(0, LIMIT).forEach(number -> numbers.put(inEnglish(number), number));
+        IntStream.range(0, LIMIT)
+                .forEach(number -> numbers.put(TextSearch.fold(EnglishNumbers.cardinal(number)), number));
         // A table says in which unit its amounts are.
         numbers.putAll(Map.of("inthousands", 1_000, "inmillions", 1_000_000, "inbillions", 1_000_000_000));
         return numbers;
-    }
-
-    private static String inEnglish(int number) {
-        return number < UNITS.size()
-                ? UNITS.get(number)
-                : TENS.get(number / 10 - 2) + (number % 10 == 0 ? "" : UNITS.get(number % 10));
     }
 
     /** Whether {@link #find} may find the number. */
@@ -87,7 +80,7 @@ final class NumberWords {
         }
         var first = TextSearch.fold(quantity.group("number"));
         int number = Characters.isDigit(first, 0) ? Integer.parseInt(first) : ENGLISH.getOrDefault(first, -1);
-        if (number < 0) {
+        if (number < 0 || number >= LIMIT) {
             return Stream.empty();
         }
         var unit = quantity.group("unit");
@@ -95,15 +88,14 @@ final class NumberWords {
                 .filter(words -> number > 0 && number <= words.size())
                 .map(words -> words.get(number - 1));
         var plain = Stream
-                .of(Stream.of(String.valueOf(number), inEnglish(number)), others,
+                .of(Stream.of(String.valueOf(number), EnglishNumbers.cardinal(number)), others,
                         number == 1 ? ONES.stream() : Stream.<String>empty())
                 .flatMap(words -> words)
                 .flatMap(word -> Stream.of(word + " " + unit + quantity.group("plural"), word + " " + unit));
         // That is how contracts state a term of years.
-        var anniversary = ORDINALS.stream()
-                .skip(Math.max(0, number - 1))
-                .limit(number > 0 && unit.equalsIgnoreCase("year") ? 1 : 0)
-                .map(ordinal -> ordinal + " anniversary");
+        var anniversary = number > 0 && number <= MAX_ANNIVERSARY && unit.equalsIgnoreCase("year")
+                ? Stream.of(EnglishNumbers.ordinal(number) + " anniversary")
+                : Stream.<String>empty();
         return Stream.concat(plain, anniversary).map(variant -> TextSearch.fold(variant + quantity.group("rest")));
     }
 

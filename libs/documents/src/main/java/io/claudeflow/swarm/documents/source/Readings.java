@@ -76,11 +76,6 @@ public record Readings(List<Reading<BigDecimal>> numbers, List<Reading<LocalDate
         return TextSearch.fold(text);
     }
 
-    /** Whether the character is a letter, a digit or an accent of a script that has spaces between its words. */
-    public static boolean joins(int character) {
-        return Characters.joins(character);
-    }
-
     public static boolean isCurrency(String word) {
         return NumberSearch.isCurrency(word);
     }

@@ -50,6 +50,7 @@ class LookupTest {
             for two years, a three (3) year term, twenty-four months | "2 years", 2, "3 years", "three years", 24, "24 months" | "4 months", 4, 20, "2 months"
             15 : 28 : 00  45:10:00  le 16 janvier  17 de marzo  12/2027  2026-11 | 2027, 2026 | 15, 28, 45, 16, 17, 12, 11
             {ada, alan}@example.org | "ada@example.org", "alan@example.org" | "bob@example.org", "ada@example.com"
+            All amounts in millions USD, fee 1000 USD | "in-millions USD" | "in-thousands USD"
             nach einem Jahr | "1 Jahr" | "2 Jahre"
             5 days, zwei Jahre, two hundred and six, once | "five days", "2 Jahre" | 2, 6, 11, "six days"
             until the second anniversary, $1.5 million | "2 years", 1500000, 1.5 | "3 years", "2 months", 15000000

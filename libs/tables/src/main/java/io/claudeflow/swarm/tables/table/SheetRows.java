@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.poi.ss.util.CellReference;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the table on one sheet of an Excel workbook. */
@@ -101,7 +102,7 @@ final class SheetRows {
                     + sheet.hiddenColumns()
                             .stream()
                             .limit(MAX_NAMED)
-                            .map(Sheet::columnLetters)
+                            .map(CellReference::convertNumToColString)
                             .collect(Collectors.joining(", "))
                     + (sheet.hiddenColumns().size() > MAX_NAMED ? ", …" : "")
                     + "), and they are part of the items too");

@@ -1,10 +1,11 @@
 package io.claudeflow.swarm.documents.convert.pdf;
 
+import static io.claudeflow.swarm.documents.convert.pdf.PagePaint.number;
+
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pdfbox.cos.COSBase;
-import org.apache.pdfbox.cos.COSNumber;
 import org.apache.pdfbox.util.Matrix;
 
 /** Collects the straight lines of a page, and the dots of radio buttons that were printed. */
@@ -44,12 +45,6 @@ final class DrawnShapes {
                 // The other operators neither extend a path nor end it.
             }
         }
-    }
-
-    private static float number(List<COSBase> operands, int at) {
-        return at >= 0 && at < operands.size() && operands.get(at) instanceof COSNumber number
-                ? number.floatValue()
-                : 0;
     }
 
     private void begin(float x, float y, Matrix matrix) {

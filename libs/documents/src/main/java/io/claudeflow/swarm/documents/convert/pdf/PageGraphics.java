@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pdfbox.cos.COSBase;
 import org.apache.pdfbox.cos.COSName;
-import org.apache.pdfbox.cos.COSStream;
 import org.apache.pdfbox.pdmodel.PDResources;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.pdmodel.common.PDStream;
@@ -44,14 +43,8 @@ final class PageGraphics {
             case "c", "v", "y" -> curves++;
             case "l", "re" -> lines++;
             case "BI" -> picture(matrix, false);
-            case "Do" -> {
-                var objects = resources.getCOSObject().getCOSDictionary(COSName.XOBJECT);
-                if (objects != null && !operands.isEmpty() && operands.getFirst() instanceof COSName name
-                        && objects.getDictionaryObject(name) instanceof COSStream stream
-                        && COSName.IMAGE.equals(stream.getCOSName(COSName.SUBTYPE))) {
-                    picture(matrix, new PDStream(stream).getFilters().contains(COSName.JPX_DECODE));
-                }
-            }
+            case "Do" -> PagePaint.image(resources, operands)
+                    .ifPresent(image -> picture(matrix, new PDStream(image).getFilters().contains(COSName.JPX_DECODE)));
             default -> {
                 // The other operators draw no pictures and no outlines.
             }

@@ -6,6 +6,7 @@ import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pdfbox.cos.COSArray;
 import org.apache.pdfbox.cos.COSBase;
 import org.apache.pdfbox.cos.COSName;
@@ -95,12 +96,7 @@ final class PagePaint {
             case "n" -> endPath(state);
             case "sh" -> paint(state.getCurrentClippingPaths().getLast().getBounds2D(), Kind.OTHER, state);
             case "BI" -> picture(state);
-            case "Do" -> {
-                if (resource(resources, COSName.XOBJECT, operands) instanceof COSStream stream
-                        && COSName.IMAGE.equals(stream.getCOSName(COSName.SUBTYPE))) {
-                    picture(state);
-                }
-            }
+            case "Do" -> image(resources, operands).ifPresent(_ -> picture(state));
             case "cs" -> {
                 boolean plain = isPlainColourSpace(resources, operands);
                 state.setNonStrokingColorSpace(plain ? PDDeviceGray.INSTANCE : new PDPattern(resources));
@@ -118,8 +114,16 @@ final class PagePaint {
         }
     }
 
-    private static float number(List<COSBase> operands, int at) {
-        return at < operands.size() && operands.get(at) instanceof COSNumber number ? number.floatValue() : 0;
+    static float number(List<COSBase> operands, int at) {
+        return at >= 0 && at < operands.size() && operands.get(at) instanceof COSNumber number
+                ? number.floatValue()
+                : 0;
+    }
+
+    /** Returns the picture that the operator Do draws. Empty: the operator draws another kind of object. */
+    static Optional<COSStream> image(PDResources resources, List<COSBase> operands) {
+        return resource(resources, COSName.XOBJECT, operands) instanceof COSStream stream
+                && COSName.IMAGE.equals(stream.getCOSName(COSName.SUBTYPE)) ? Optional.of(stream) : Optional.empty();
     }
 
     private static Object resource(PDResources resources, COSName type, List<COSBase> operands) {
