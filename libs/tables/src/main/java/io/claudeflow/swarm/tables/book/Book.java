@@ -38,7 +38,6 @@ public final class Book implements Closeable {
     private final List<String> warnings = new ArrayList<>();
     private @Nullable String loss;
     private boolean toCheck;
-    private StoreState store = StoreState.COMPLETE;
 
     /**
      * The messages of an update.
@@ -166,12 +165,7 @@ public final class Book implements Closeable {
     }
 
     /** Writes the workbook with the sheets of this run, and leaves the stream open. */
-    public Report write(List<Draft> drafts, OutputStream out) throws IOException {
-        return write(drafts, StoreState.COMPLETE, out);
-    }
-
     public Report write(List<Draft> drafts, StoreState store, OutputStream out) throws IOException {
-        this.store = store;
         if (drafts.stream()
                 .anyMatch(draft -> draft.lines().size() >= Grid.MAX_ROWS
                         || draft.columns().size() > Grid.MAX_COLUMNS - OWN_COLUMNS)) {
@@ -185,17 +179,17 @@ public final class Book implements Closeable {
             var tab = SourcesSheet.tab(draft, updated.isEmpty());
             if (drafts.stream().noneMatch(other -> other.tab().equals(tab))
                     && (found.containsKey(tab) || SourcesSheet.isNeeded(draft))) {
-                update(SourcesSheet.withFewerNotes(draft), owners,
+                update(SourcesSheet.withFewerNotes(draft), owners, store,
                         "The sheet " + tab
                                 + " says where each value was found, because so many notes would make this workbook slow.");
                 var deleted = Objects.requireNonNull(updated.get(draft.tab())).removedValues();
                 Optional.ofNullable(found.get(tab)).ifPresent(sheet -> sheet.erase(deleted));
                 sources.add(SourcesSheet.of(draft, tab, deleted));
             } else {
-                update(draft, owners, "");
+                update(draft, owners, store, "");
             }
         }
-        sources.forEach(draft -> update(draft, owners, ""));
+        sources.forEach(draft -> update(draft, owners, store, ""));
         found.forEach((tab, sheet) -> {
             if (updated.putIfAbsent(tab, sheet.written()) == null) {
                 var events = new UpdateEvents();
@@ -238,7 +232,7 @@ public final class Book implements Closeable {
                 && columns.stream().anyMatch(column -> column.nested() && list.startsWith(column.path() + "/"));
     }
 
-    private void update(Draft draft, ItemNumbers owners, String headerNote) {
+    private void update(Draft draft, ItemNumbers owners, StoreState store, String headerNote) {
         var events = new UpdateEvents();
         var sheet = found.get(draft.tab());
         if (sheet == null) {

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -53,16 +53,14 @@ final class ColumnPlaces {
     }
 
     /** Returns the row that has the most of the recorded headings, if it has at least one. */
-    static OptionalInt header(Written.Sheet written, Grid grid) {
+    static Optional<Integer> header(Written.Sheet written, Grid grid) {
         return grid.rows()
                 .entrySet()
                 .stream()
                 .limit(MAX_TITLE_ROWS)
                 .filter(row -> known(written, row.getValue()) > 0)
                 .min(Comparator.comparingLong(row -> -known(written, row.getValue())))
-                .map(Map.Entry::getKey)
-                .map(OptionalInt::of)
-                .orElse(OptionalInt.empty());
+                .map(Map.Entry::getKey);
     }
 
     private static long known(Written.Sheet written, Row row) {

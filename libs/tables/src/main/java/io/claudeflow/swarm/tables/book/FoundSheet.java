@@ -39,11 +39,8 @@ final class FoundSheet {
         rowPlaces = new int[written.rows().size()];
         Arrays.fill(rowPlaces, -1);
         new RowPlaces(written, grid, header, columnPlaces).find().forEach((row, at) -> rowPlaces[at] = row);
-        confirmation = IntStream.range(0, columnPlaces.length)
-                .filter(column -> written.columns().get(column).role() == Column.Role.CONFIRMATION)
-                .map(column -> columnPlaces[column])
-                .findFirst()
-                .orElse(-1);
+        var column = Column.indexes(written.columns()).get(Column.Role.CONFIRMATION.name());
+        confirmation = column == null ? -1 : columnPlaces[column];
     }
 
     /**

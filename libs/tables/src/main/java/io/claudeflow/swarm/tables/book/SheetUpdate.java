@@ -60,13 +60,10 @@ final class SheetUpdate {
                 added.add(line);
             }
         }
-        int last = IntStream.range(0, rows.size()).map(found::rowPlace).reduce(found.header(), Math::max);
-        clearCopiedKeys();
-        int first = IntStream.range(0, rows.size())
-                .map(found::rowPlace)
-                .filter(row -> row >= 0)
-                .min()
-                .orElse(found.header() + 1);
+        var places = IntStream.range(0, rows.size()).map(found::rowPlace).filter(row -> row >= 0).toArray();
+        int first = IntStream.of(places).min().orElse(found.header() + 1);
+        int last = IntStream.of(places).reduce(found.header(), Math::max);
+        clearCopiedKeys(IntStream.of(places).boxed().collect(Collectors.toSet()));
         new NewRows(file, found.grid(), layout, first - 1, last).add(added.size());
         var written = new ArrayList<Written.Row>();
         for (int at = 0; at < rows.size(); at++) {
@@ -209,9 +206,8 @@ final class SheetUpdate {
     }
 
     /** Removes the keys from copies of the swarm's rows, so that later updates treat these copies as rows that a person has added. */
-    private void clearCopiedKeys() {
+    private void clearCopiedKeys(Set<Integer> own) {
         int place = layout.place(layout.indexOf(Role.KEY));
-        var own = IntStream.range(0, rows.size()).map(found::rowPlace).boxed().collect(Collectors.toSet());
         var recorded = found.written().rows().stream().map(Written.Row::key).collect(Collectors.toSet());
         found.grid().rows().forEach((index, row) -> {
             if (!own.contains(index) && recorded.contains(row.value(place).text())) {

@@ -13,14 +13,4 @@ package io.claudeflow.swarm.tables.table;
  * @param withdrawn the person no longer confirms the value
  */
 public record CellEdit(String item, String content, String path, String element, JsonCells.Cell value,
-        boolean changed, int occurrence, boolean withdrawn) {
-    public CellEdit(String item, String content, String path, String element, JsonCells.Cell value, boolean changed,
-            int occurrence) {
-        this(item, content, path, element, value, changed, occurrence, false);
-    }
-
-    /** For a row that is no element, or the first with its values. */
-    public CellEdit(String item, String content, String path, String element, JsonCells.Cell value, boolean changed) {
-        this(item, content, path, element, value, changed, 0);
-    }
-}
+        boolean changed, int occurrence, boolean withdrawn) {}

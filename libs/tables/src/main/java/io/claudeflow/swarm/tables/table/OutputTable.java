@@ -52,10 +52,6 @@ public record OutputTable(List<String> headings, List<String> fields, List<List<
      */
     public record Origin(int run, String item, Lookup lookup, String content, String pointer, String element,
             boolean failed) {
-        public Origin(int run, String item, Lookup lookup) {
-            this(run, item, lookup, "", "", "", false);
-        }
-
         /** Returns the JSON pointer of this row's value in the column with that path. Empty: the row lacks the element, because its list is empty. */
         public Optional<String> pointerOf(String path) {
             var steps = path.split("/", -1);

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.tables.table;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.tables.book.Book;
+import io.claudeflow.swarm.tables.book.StoreState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ public enum TableFormat {
             case CSV -> writeCsv(table, out);
             case XLSX -> {
                 try (var book = Book.blank()) {
-                    book.write(WorkbookDrafts.of(table), out).warnings().forEach(warnings);
+                    book.write(WorkbookDrafts.of(table), StoreState.COMPLETE, out).warnings().forEach(warnings);
                 }
             }
             case JSONL -> writeJsonLines(table, out);

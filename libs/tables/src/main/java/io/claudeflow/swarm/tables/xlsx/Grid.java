@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.apache.poi.ss.util.CellReference;
 import org.jspecify.annotations.Nullable;
 
 /** One sheet of an {@link XlsxFile}. */
@@ -39,7 +40,7 @@ public final class Grid {
     }
 
     public static String address(int row, int column) {
-        return References.address(row, column);
+        return CellReference.convertNumToColString(column) + (row + 1);
     }
 
     public String name() {

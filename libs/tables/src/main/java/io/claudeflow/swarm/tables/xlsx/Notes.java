@@ -125,7 +125,7 @@ public final class Notes {
         var list = root.ensure("commentList");
         list.remove(_ -> true);
         comments.forEach((cell, comment) -> {
-            comment.set("ref", References.address(cell.row(), cell.column()))
+            comment.set("ref", Grid.address(cell.row(), cell.column()))
                     .attributes()
                     .putIfAbsent("authorId", author);
             list.add(comment);

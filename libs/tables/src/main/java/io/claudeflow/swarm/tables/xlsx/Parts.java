@@ -8,13 +8,13 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -128,11 +128,7 @@ final class Parts {
      * @param type the content type, after {@code application/vnd.openxmlformats-officedocument.}
      */
     String add(String source, String pattern, String kind, String type, Xml tree) {
-        var name = IntStream.iterate(1, number -> number + 1)
-                .mapToObj(number -> pattern.replace("%s", Integer.toString(number)))
-                .filter(free -> !names.contains(free) || !pattern.contains("%s"))
-                .findFirst()
-                .orElseThrow();
+        var name = pattern.contains("%s") ? firstFree(pattern, names) : pattern;
         put(name, tree);
         tree(TYPES).remove(one -> one.get("PartName").equals("/" + name));
         tree(TYPES).add(new Xml("Override").set("PartName", "/" + name)
@@ -141,16 +137,19 @@ final class Parts {
             put(relationshipsOf(source), new Xml("Relationships").set("xmlns",
                     "http://schemas.openxmlformats.org/package/2006/relationships"));
         }
-        var taken = relationships(source).stream().map(one -> one.get("Id")).toList();
-        var id = IntStream.iterate(1, number -> number + 1)
-                .mapToObj(number -> "rId" + number)
-                .filter(free -> !taken.contains(free))
-                .findFirst()
-                .orElseThrow();
+        var id = firstFree("rId%s", relationships(source).stream().map(one -> one.get("Id")).toList());
         tree(relationshipsOf(source)).add(new Xml("Relationship").set("Id", id)
                 .set("Type", RELATIONSHIPS + "/" + kind)
                 .set("Target", Path.of("/" + folder(source)).relativize(Path.of("/" + name))));
         return id;
+    }
+
+    private static String firstFree(String pattern, Collection<String> taken) {
+        int number = 1;
+        while (taken.contains(pattern.formatted(number))) {
+            number++;
+        }
+        return pattern.formatted(number);
     }
 
     void remove(String source, String kind) {

@@ -76,10 +76,6 @@ final class References {
         }
     }
 
-    static String address(int row, int column) {
-        return CellReference.convertNumToColString(column) + (row + 1);
-    }
-
     static String rewrite(String formula, UnaryOperator<Area> change) {
         return TOKEN.matcher(formula).replaceAll(token -> {
             if (token.group("area") == null) {

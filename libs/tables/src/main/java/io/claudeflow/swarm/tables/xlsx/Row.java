@@ -91,7 +91,7 @@ public final class Row {
         out.write('>');
         for (int column = 0; column < cells.length; column++) {
             if (has(column)) {
-                write(cells[column], References.address(index, column), out);
+                write(cells[column], Grid.address(index, column), out);
             }
         }
         out.write("</row>");

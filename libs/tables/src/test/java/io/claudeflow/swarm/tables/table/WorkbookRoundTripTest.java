@@ -52,7 +52,7 @@ class WorkbookRoundTripTest {
 
     private XSSFWorkbook written(int copies, List<JsonCells.Cell> row) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        var origin = new OutputTable.Origin(0, "a.pdf", OutputTable.Lookup.NONE);
+        var origin = new OutputTable.Origin(0, "a.pdf", OutputTable.Lookup.NONE, "", "", "", false);
         TableFormat.XLSX.write(
                 new OutputTable(List.of("a", "b"), List.of("a", "b"), Collections.nCopies(copies, row), 0, false,
                         Collections.nCopies(copies, origin)),

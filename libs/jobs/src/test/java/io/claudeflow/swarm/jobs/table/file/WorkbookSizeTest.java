@@ -15,7 +15,8 @@ class WorkbookSizeTest {
 
     private static OutputTable table(int rows, String text) {
         return new OutputTable(List.of("a"), List.of("a"), Collections.nCopies(rows, List.of(JsonCells.Cell.of(text))),
-                0, false, Collections.nCopies(rows, new OutputTable.Origin(0, "1", OutputTable.Lookup.NONE)));
+                0, false,
+                Collections.nCopies(rows, new OutputTable.Origin(0, "1", OutputTable.Lookup.NONE, "", "", "", false)));
     }
 
     @Test

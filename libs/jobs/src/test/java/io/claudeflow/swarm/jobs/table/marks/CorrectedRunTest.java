@@ -69,7 +69,7 @@ class CorrectedRunTest {
 
     private static CellEdit cell(String path, String element, int occurrence, String typed, boolean changed) {
         return new CellEdit("a.pdf", CONTENT, path, element.replace('\'', '"'), JsonCells.Cell.of(typed), changed,
-                occurrence);
+                occurrence, false);
     }
 
     private static ObjectNode run(String answer, String more) {
@@ -91,7 +91,8 @@ class CorrectedRunTest {
         editWorkbook("{'payer':'Ada'}", cell("/payer", "", 0, "Ada", false));
         assertEquals(List.of("b.pdf", "c.pdf"), markedDuplicates());
 
-        editWorkbook("{'payer':'Ada'}", new CellEdit("c.pdf", CONTENT, "/payer", "", JsonCells.Cell.of("Ada"), false));
+        editWorkbook("{'payer':'Ada'}",
+                new CellEdit("c.pdf", CONTENT, "/payer", "", JsonCells.Cell.of("Ada"), false, 0, false));
         assertEquals(List.of("b.pdf"), markedDuplicates());
 
         edit("{'payer':'Ada'}", "'undo': true");
