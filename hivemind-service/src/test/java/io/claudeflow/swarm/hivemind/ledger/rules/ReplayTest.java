@@ -68,7 +68,8 @@ class ReplayTest {
         var mode = List.of("majority", "weighted", "ranked").get(random.nextInt(3));
         var rules = VotingRules.of(VotingRules.edition(new DecisionSettings(random.nextBoolean()
                 ? Map.of("mode", mode, "rounds", "3", "deadline", "3s")
-                : Map.of("mode", mode, "rounds", "3", "deadline", "3s", "close", "deadline", "ballots.revote", "true"))));
+                : Map.of("mode", mode, "rounds", "3", "deadline", "3s", "close", "deadline", "ballots.revote",
+                        "true"))));
         var options = Stream.of("x", "y", "z").map(name -> new Question.Option(name, "")).toList();
         ledger.apply(
                 new LedgerCommand.DeclareAgents(voters.stream().map(one -> Samples.agent(one.agentUid(), 1)).toList(),
