@@ -112,6 +112,21 @@ class UpgradeVotesTest extends TestLeader {
     }
 
     @Test
+    void aNewPodIsAskedWhileTheScriptOfAnotherVoterStillRuns() {
+        connectNewPod("a");
+        connectOldPod("b");
+        send(new HivemindCommand.ProposeDecision("d", "user", "shall we?",
+                new DecisionSettings(Map.of("ballot.task", "sleep 360; echo for", "poll", "all"))));
+        commit();
+
+        keepOldPodsFor(Duration.ofSeconds(3), "b");
+        var b = connectNewPod("b");
+        pass(Duration.ofSeconds(1));
+
+        assertEquals(1, assignments(b).size());
+    }
+
+    @Test
     void anOldAgentWithoutANewPodIsRemovedInTheEnd() {
         connectOldPod("a");
         removeOldPod("a");

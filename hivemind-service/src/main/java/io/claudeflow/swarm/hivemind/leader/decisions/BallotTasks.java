@@ -94,13 +94,14 @@ public final class BallotTasks {
         }
         awaited.remove(decision.id());
         // A task for an agent of another release would time out in the queue, so others are asked until that agent has its new pod.
-        if (decision.electorate().stream().anyMatch(voter -> voters.mayBeOfOtherRelease(voter.agentUid()))) {
+        boolean deferred = decision.electorate().stream().anyMatch(one -> voters.mayBeOfOtherRelease(one.agentUid()));
+        if (deferred) {
             again.add(decision.id());
         }
         var wave = PollOrder.next(decision,
                 voter -> asked(uid(decision, voter)) || voters.mayBeOfOtherRelease(voter.agentUid()),
                 voter -> working(uid(decision, voter)));
-        if (wave.isEmpty()) {
+        if (wave.isEmpty() && !deferred) {
             decision.electorate()
                     .reversed()
                     .stream()
