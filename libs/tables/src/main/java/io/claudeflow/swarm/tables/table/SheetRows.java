@@ -2,6 +2,7 @@ package io.claudeflow.swarm.tables.table;
 
 import io.claudeflow.swarm.documents.sheet.Sheet;
 import io.claudeflow.swarm.documents.sheet.Workbook;
+import io.claudeflow.swarm.tables.xlsx.Grid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.poi.ss.util.CellReference;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the table on one sheet of an Excel workbook. */
@@ -102,7 +102,7 @@ final class SheetRows {
                     + sheet.hiddenColumns()
                             .stream()
                             .limit(MAX_NAMED)
-                            .map(CellReference::convertNumToColString)
+                            .map(Grid::columnLetters)
                             .collect(Collectors.joining(", "))
                     + (sheet.hiddenColumns().size() > MAX_NAMED ? ", …" : "")
                     + "), and they are part of the items too");

@@ -40,7 +40,11 @@ public final class Grid {
     }
 
     public static String address(int row, int column) {
-        return CellReference.convertNumToColString(column) + (row + 1);
+        return columnLetters(column) + (row + 1);
+    }
+
+    public static String columnLetters(int column) {
+        return CellReference.convertNumToColString(column);
     }
 
     public String name() {
