@@ -3,8 +3,6 @@ package io.claudeflow.swarm.hivemind.leader.connections;
 import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.hivemind.port.SessionId;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -105,15 +103,11 @@ public final class ConnectedAgents {
     }
 
     public List<AgentSession> connected() {
-        return new ArrayList<>(byAgent.values());
+        return List.copyOf(byAgent.values());
     }
 
     public Set<String> agents() {
         return Set.copyOf(byAgent.keySet());
-    }
-
-    Collection<AgentSession> all() {
-        return List.copyOf(byId.values());
     }
 
     /** Grows with every agent that connects or disconnects. */

@@ -7,6 +7,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.SubtaskGraph;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
+import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.Input;
@@ -20,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The environment of a graph's steps: the step's item, and the results of the subtasks that it depends on. */
 public final class SubtaskVariables {
@@ -56,7 +56,7 @@ public final class SubtaskVariables {
             }
             assign.mergeFrom(results);
         } else {
-            assign.addAllInputs(inputs(task, path));
+            assign.addAllInputs(inputs(task, path, ROOM));
         }
         if (item != null) {
             assign.putEnvironment(AgentVariables.ITEM, item);
@@ -64,10 +64,6 @@ public final class SubtaskVariables {
     }
 
     /** The results, in full as far as the ledger has them. */
-    static List<Input> inputs(Task task, String path) {
-        return inputs(task, path, ROOM);
-    }
-
     private static List<Input> inputs(Task task, String path, long room) {
         var inputs = new ArrayList<Input>();
         var reader = task.spec().at(path);
@@ -132,10 +128,7 @@ public final class SubtaskVariables {
             said.setItem(item);
             if (end != null && end.kind() != Step.End.Kind.COMPLETED) {
                 var reason = Objects.toString(end.message(), "").lines().findFirst().orElse("it did not run");
-                said.setFailure(reason.codePoints()
-                        .limit(MAX_FAILURE_CHARS)
-                        .mapToObj(Character::toString)
-                        .collect(Collectors.joining()));
+                said.setFailure(ShortText.of(reason, MAX_FAILURE_CHARS));
             }
         }
         return said.build();

@@ -5,7 +5,9 @@ import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerResult;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.voting.Decision;
 import io.claudeflow.swarm.voting.VotingRules.Mode;
@@ -35,7 +37,7 @@ public final class AwaitedVoters {
     /** How long a voter may be absent for any reason under the first edition of the rules, which does not wait for a lost voter even if it decides nothing. */
     public static final long FIRST_EDITION_MAX_SILENCE_MILLIS = 900_000;
     /** The further time for a vote that needs an agent of another release. The operator leaves such an agent an hour to finish its steps. */
-    private static final long UPGRADE_EXTENSION_MILLIS = 7_200_000;
+    static final long UPGRADE_EXTENSION_MILLIS = 7_200_000;
     /** How long before its deadline a vote is extended, because the extension has to be in the log before the deadline. */
     private static final long EXTENSION_LEAD_MILLIS = 5_000;
     private static final String NO_POD = "none/";
@@ -44,10 +46,8 @@ public final class AwaitedVoters {
     private final TermProposer log;
     private final StepsByAgent stepsByAgent;
     private final Predicate<String> mayStillReconnect;
-    /** The agents whose latest registration in this term was of another release. */
-    private final Set<String> ofOtherRelease = new HashSet<>();
-    /** By agent, the pod that has registered in this term. */
-    private final Map<String, String> registered = new HashMap<>();
+    /** By agent, its latest registration in this term. */
+    private final Map<String, Registration> registered = new HashMap<>();
     /** By agent, the pod of a declaration that is in the log but not in the view yet. */
     private final Map<String, String> proposed = new HashMap<>();
     private final Set<String> removing = new HashSet<>();
@@ -56,6 +56,8 @@ public final class AwaitedVoters {
     /** By agent, the open decisions that lack its ballot, as of the sequence number {@link #owedAt}. */
     private final Map<String, List<Decision>> owed = new HashMap<>();
     private long owedAt = -1;
+
+    private record Registration(String podUid, boolean otherRelease) {}
 
     /** @param mayStillReconnect whether the agent with that UID may still be looking for the replicas after their restart */
     public AwaitedVoters(LedgerView view, TermProposer log, StepsByAgent stepsByAgent,
@@ -107,45 +109,46 @@ public final class AwaitedVoters {
     }
 
     public void registered(Agent agent, boolean otherRelease) {
-        registered.put(agent.uid(), agent.declaration().podUid());
-        if (otherRelease) {
-            ofOtherRelease.add(agent.uid());
-        } else {
-            ofOtherRelease.remove(agent.uid());
-        }
+        registered.put(agent.uid(), new Registration(agent.declaration().podUid(), otherRelease));
     }
 
     public void gone(String agentUid) {
         registered.remove(agentUid);
-        ofOtherRelease.remove(agentUid);
     }
 
     /** Whether the agent may need a new pod before it gets a step. An agent's release is unknown until it has connected after the replicas' restart. */
     boolean mayBeOfOtherRelease(String agentUid) {
         var agent = view.agent(agentUid);
-        return agent != null && agent.declaration().job() == null && (ofOtherRelease.contains(agentUid)
-                || !registered.containsKey(agentUid) && mayStillReconnect.test(agentUid));
+        var latest = registered.get(agentUid);
+        return agent != null && agent.declaration().job() == null
+                && (latest == null ? mayStillReconnect.test(agentUid) : latest.otherRelease());
+    }
+
+    /** Whether a task for that agent has to be suspended, because its time would run out in the queue before the agent has a new pod. */
+    boolean waitsForNewPod(Task task, String agentUid) {
+        return (task.suspended() || task.root().phase() == StepPhase.WAITING) && mayBeOfOtherRelease(agentUid);
     }
 
     /** Extends the votes that are about to end without a ballot, because an agent of another release does not get the step that would cast it. */
     public void extendVotes() {
-        for (var agentUid : ofOtherRelease) {
-            var agent = view.agent(agentUid);
+        registered.forEach((agentUid, latest) -> {
+            var agent = latest.otherRelease() ? view.agent(agentUid) : null;
             for (var decision : agent == null ? List.<Decision>of() : ballotsOwed(agent)) {
                 if (needsExtension(decision) && extending.add(decision.id())) {
                     log.submit(new LedgerCommand.ActOnDecision(decision.id(), LedgerCommand.ActOnDecision.Act.EXTEND,
                             "", UPGRADE_EXTENSION_MILLIS)).onComplete(_ -> extending.remove(decision.id()));
                 }
             }
-        }
+        });
     }
 
-    /** With revote, a round lasts until its deadline, so an extension would delay the result even if the ballot came at once. */
+    /** With revote, a round lasts until its deadline, so an extension delays the result. Such a round is extended only if a missing ballot matters. */
     private boolean needsExtension(Decision decision) {
         boolean stepsVote = !decision.about().task().isEmpty()
                 || decision.rules().settings().fields().containsKey(BallotTasks.SCRIPT);
-        return stepsVote && !decision.rules().revote() && decision.state() == Decision.State.OPEN
-                && !decision.round().extended() && decision.round().deadline() - log.now() <= EXTENSION_LEAD_MILLIS;
+        return stepsVote && decision.state() == Decision.State.OPEN && !decision.round().extended()
+                && decision.round().deadline() - log.now() <= EXTENSION_LEAD_MILLIS
+                && !(decision.rules().revote() && decision.count().settled());
     }
 
     /** Whether an agent without steps that has been silent for so many milliseconds is still waited for, though its lease has ended. */
@@ -154,7 +157,8 @@ public final class AwaitedVoters {
         if (decisions.stream().anyMatch(decision -> !decision.rules().secondEdition())) {
             return silence < FIRST_EDITION_MAX_SILENCE_MILLIS;
         }
-        boolean betweenPods = !agent.declaration().podUid().equals(registered.get(agent.uid()));
+        var latest = registered.get(agent.uid());
+        boolean betweenPods = latest == null || !latest.podUid().equals(agent.declaration().podUid());
         return silence < MAX_SILENCE_MILLIS
                 && (mayBeOfOtherRelease(agent.uid()) || betweenPods && !decisions.isEmpty());
     }

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.leader.decisions;
 
 import io.claudeflow.swarm.hivemind.leader.tasks.TaskSubmissions;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
+import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -58,6 +60,8 @@ public final class BallotTasks {
     private final Set<String> again = new LinkedHashSet<>();
     /** By decision, while nobody is to be asked. That lasts at least as long as this voter may answer, so its ballots need no search. */
     private final Map<String, Awaited> awaited = new HashMap<>();
+    /** The tasks that were in the ledger when this term began. Only these can be queued for an agent of another release. */
+    private List<Task> inherited = List.of();
     private long next;
 
     private record Awaited(int round, List<Voter> electorate, Voter voter) {
@@ -78,21 +82,21 @@ public final class BallotTasks {
     /** Continues the polls that the previous leader began. */
     public void begin() {
         List.copyOf(view.decisions()).forEach(this::changed);
+        inherited = view.tasks().stream().filter(task -> task.about().submitter().equals(ACCOUNT)).toList();
     }
 
     /** A decision has opened or changed: asks the next voters. */
     public void changed(Decision decision) {
+        var known = awaited.remove(decision.id());
         var script = decision.rules().settings().fields().get(SCRIPT);
         if (script == null || ModelJudges.appliesTo(decision) || decision.state() != State.OPEN
                 || decision.question().kind() == Question.Kind.ANSWERS) {
-            awaited.remove(decision.id());
             return;
         }
-        var known = awaited.get(decision.id());
         if (known != null && known.isOf(decision) && mayAnswer(decision, known.voter())) {
+            awaited.put(decision.id(), known);
             return;
         }
-        awaited.remove(decision.id());
         // A task for an agent of another release would time out in the queue, so others are asked until that agent has its new pod.
         boolean deferred = decision.electorate().stream().anyMatch(one -> voters.mayBeOfOtherRelease(one.agentUid()));
         if (deferred) {
@@ -119,25 +123,42 @@ public final class BallotTasks {
 
     /** A task has ended: if it was a voter's that has not voted, asks others. */
     public void ended(Task task) {
+        decisionOf(task).ifPresent(this::changed);
+    }
+
+    private Optional<Decision> decisionOf(Task task) {
         int mark = task.uid().indexOf(BALLOT);
-        var decision = mark < 0 ? null : view.decision(task.uid().substring(0, mark));
-        if (decision != null) {
-            changed(decision);
-        }
+        return Optional.ofNullable(mark < 0 ? null : view.decision(task.uid().substring(0, mark)));
     }
 
     public void tick(long now) {
-        if (!again.isEmpty() && now >= next) {
+        if (now >= next) {
             next = now + RETRY_DELAY_MILLIS;
             var ids = List.copyOf(again);
             again.clear();
-            for (var id : ids) {
-                var decision = view.decision(id);
-                if (decision != null) {
-                    changed(decision);
-                }
-            }
+            ids.forEach(id -> Optional.ofNullable(view.decision(id)).ifPresent(this::changed));
+            inherited = inherited.stream().flatMap(task -> unfinished(view, task.uid()).stream()).toList();
+            inherited.forEach(task -> decisionOf(task).ifPresent(decision -> suspendUntilNewPod(task, decision)));
         }
+    }
+
+    /** A suspension stops only the queue timeout, so the deadline is moved too. It counts from the task's submission. */
+    private void suspendUntilNewPod(Task task, Decision decision) {
+        var agentUid = task.uid().substring(task.uid().lastIndexOf('/') + 1);
+        boolean waits = decision.open() && voters.waitsForNewPod(task, agentUid);
+        if (waits != task.suspended()) {
+            long delay = view.time() - task.birth().time() + (waits ? AwaitedVoters.UPGRADE_EXTENSION_MILLIS : 0);
+            var spec = task.spec().toBuilder().timeouts(timeouts(decision, delay)).build();
+            submissions.update(
+                    new LedgerCommand.Update(task.uid(), task.about().generation() + 1, waits, PRIORITY, spec, null))
+                    .onFailure(_ -> again.add(decision.id()));
+        }
+    }
+
+    private static Timeouts timeouts(Decision decision, long delayMillis) {
+        var deadline = decision.rules().deadline();
+        return Timeouts.of(null, deadline.dividedBy(QUEUE_TIMEOUT_DIVISOR), null, null, deadline.plusMillis(delayMillis),
+                StepPlace.AGENT);
     }
 
     private static String uid(Decision decision, Voter voter) {
@@ -149,8 +170,11 @@ public final class BallotTasks {
     }
 
     private boolean working(String uid) {
-        var task = view.task(uid);
-        return task != null && !task.terminal();
+        return unfinished(view, uid).filter(task -> !task.suspended()).isPresent();
+    }
+
+    static Optional<Task> unfinished(LedgerView view, String uid) {
+        return Optional.ofNullable(view.task(uid)).filter(task -> !task.terminal());
     }
 
     /**
@@ -175,14 +199,12 @@ public final class BallotTasks {
     private void ask(Decision decision, Voter voter, String script) {
         var question = shown(decision, voter);
         var names = question.options().stream().map(Question.Option::name).collect(Collectors.joining("\n"));
-        var deadline = decision.rules().deadline();
         var spec = TaskSpec.builder()
                 .script(WRAPPED.formatted(decision.id(), answers.options(question), script.stripTrailing()))
                 .environment(Map.of("DECISION_ID", decision.id(), "QUESTION", question.text(), "OPTIONS", names))
                 .priority(PRIORITY)
                 .matching(Matching.of(null, List.of(), Map.of(), voter.name()))
-                .timeouts(Timeouts.of(null, deadline.dividedBy(QUEUE_TIMEOUT_DIVISOR), null, null, deadline,
-                        StepPlace.AGENT))
+                .timeouts(timeouts(decision, 0))
                 .build();
         submissions
                 .submit(submissions.about(uid(decision, voter), "ballot", ACCOUNT, spec, "", ""),

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,10 +79,7 @@ public final class CandidateAnswers {
         }
         due = false;
         for (var uid : List.copyOf(waiting.keySet())) {
-            var task = view.task(uid);
-            if (task != null && elect(task)) {
-                waiting.remove(uid);
-            }
+            Optional.ofNullable(view.task(uid)).ifPresent(this::elect);
         }
     }
 
@@ -90,7 +88,7 @@ public final class CandidateAnswers {
         return Collections.unmodifiableMap(waiting);
     }
 
-    private boolean elect(Task task) {
+    private void elect(Task task) {
         VotingRules rules;
         try {
             var cluster = view.settings().consensus();
@@ -102,7 +100,7 @@ public final class CandidateAnswers {
                     .addKeyValue("task", task.about().name())
                     .addKeyValue("consensus", e.getMessage())
                     .log("task waits");
-            return false;
+            return;
         }
         var demand = AgentRequirements.of(task.spec(), false);
         boolean patches = task.spec().votesOnPatches();
@@ -112,12 +110,12 @@ public final class CandidateAnswers {
         int needed = Math.max(DecisionService.least(rules), rules.judged() && !patches ? JUDGES : 1);
         if (electorate.size() < needed) {
             waiting.put(task.uid(), needed);
-            return false;
+            return;
         }
         var logged = VotingRules.of(VotingRules.edition(rules.settings()));
         log.insist(new LedgerCommand.Elect(task.uid(), patches ? PatchSettings.withPatchRules(task, logged) : logged,
                 electorate));
-        return true;
+        waiting.remove(task.uid());
     }
 
     /** The digest of a step's answer if it is voted on, and for a review its verdict; else empty. */

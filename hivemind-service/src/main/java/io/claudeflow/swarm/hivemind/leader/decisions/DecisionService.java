@@ -115,18 +115,15 @@ public final class DecisionService implements DecisionRequests {
 
     /** Chooses the voters among the agents that the predicate accepts. */
     List<Voter> electorate(VotingRules rules, String id, Predicate<Agent> may) {
-        return Electorate.of(rules, id, candidates(may));
-    }
-
-    private List<Electorate.Candidate> candidates(Predicate<Agent> may) {
         var now = positions.get();
         var queen = now.queen().map(Agent::uid).orElse("");
-        return now.line()
+        var candidates = now.line()
                 .stream()
                 .filter(agent -> !agent.declaration().warm() && !AwaitedVoters.podless(agent) && may.test(agent))
                 .map(agent -> new Electorate.Candidate(agent.uid(), agent.name(), agent.declaration().type(),
                         agent.declaration().labels(), agent.uid().equals(queen)))
                 .toList();
+        return Electorate.of(rules, id, candidates);
     }
 
     // Reading.

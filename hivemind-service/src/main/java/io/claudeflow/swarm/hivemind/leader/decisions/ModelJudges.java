@@ -11,6 +11,7 @@ import io.claudeflow.swarm.hivemind.ledger.patch.OlderVotes;
 import io.claudeflow.swarm.hivemind.ledger.task.Suspensions;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AnswerFormat;
+import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.voting.Decision;
 import io.claudeflow.swarm.voting.Voter;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +63,7 @@ public final class ModelJudges {
             decision.electorate()
                     .stream()
                     .map(voter -> uid(decision, voter))
-                    .filter(this::runs)
+                    .filter(uid -> BallotTasks.unfinished(view, uid).isPresent())
                     .forEach(uid -> log.note(new LedgerCommand.Cancel(uid, "the vote has ended")));
         }
     }
@@ -79,10 +79,11 @@ public final class ModelJudges {
         var task = view.task(decision.about().task());
         var due = decision.electorate()
                 .stream()
-                .filter(voter -> !decision.hasVoted(voter.agentUid()) && (voter.lost() || !runs(uid(decision, voter))))
+                .filter(voter -> !decision.hasVoted(voter.agentUid())
+                        && (voter.lost() || BallotTasks.unfinished(view, uid(decision, voter)).isEmpty()))
                 .toList();
         if (task != null) {
-            decision.electorate().forEach(voter -> suspendWith(task, uid(decision, voter)));
+            decision.electorate().forEach(voter -> suspendWith(task, voter, uid(decision, voter)));
         }
         if (task == null || task.suspended() || due.isEmpty()) {
             return;
@@ -96,11 +97,12 @@ public final class ModelJudges {
         }
     }
 
-    private void suspendWith(Task judged, String uid) {
+    private void suspendWith(Task judged, Voter voter, String uid) {
         var judge = view.task(uid);
-        if (judge != null && !judge.terminal() && judge.suspended() != judged.suspended() && writing.add(uid)) {
+        boolean waits = judged.suspended() || judge != null && voters.waitsForNewPod(judge, voter.agentUid());
+        if (judge != null && !judge.terminal() && judge.suspended() != waits && writing.add(uid)) {
             submissions
-                    .update(new LedgerCommand.Update(uid, judge.about().generation() + 1, judged.suspended(),
+                    .update(new LedgerCommand.Update(uid, judge.about().generation() + 1, waits,
                             judge.spec().priority()))
                     .onComplete(_ -> writing.remove(uid));
         }
@@ -173,22 +175,12 @@ public final class ModelJudges {
     }
 
     private Future<?> cast(Decision decision, Voter voter, List<Integer> choice, String reason, String code) {
-        var line = reason.codePoints()
-                .limit(MAX_REASON_CHARS)
-                .mapToObj(point -> Character.isISOControl(point) || Character.getType(point) == Character.SURROGATE
-                        ? " "
-                        : Character.toString(point))
-                .collect(Collectors.joining("", "", reason.length() > MAX_REASON_CHARS ? "…" : ""));
+        var line = ShortText.of(reason, MAX_REASON_CHARS).replaceAll("[\\p{Cc}\\p{Cs}]", " ");
         return log.submit(new LedgerCommand.CastBallot(decision.id(), voter.agentUid(), choice,
                 "judge-" + decision.round().number() + code, line, 0));
     }
 
     private static String uid(Decision decision, Voter voter) {
         return decision.id() + Suspensions.JUDGE + decision.roundId() + "/" + voter.agentUid();
-    }
-
-    private boolean runs(String uid) {
-        var task = view.task(uid);
-        return task != null && !task.terminal();
     }
 }

@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.Ending;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.Said;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
@@ -38,7 +39,9 @@ class SubtaskVariablesTest extends TestLeader {
     @Test
     void whatIsTooMuchForOneMessageComesInPages() {
         var task = much();
-        var input = SubtaskVariables.inputs(task, "").getFirst();
+        var assign = Assign.newBuilder();
+        new SubtaskVariables().addTo(assign, task, "");
+        var input = assign.getInputs(0);
         assertEquals("SWARM_RESULT_P of p: 0 results", input.getVariable() + " of " + input.getFile() + ": "
                 + input.getSaidCount() + " results");
         assertTrue(input.getLeftOut() > ITEMS * 60_000);
