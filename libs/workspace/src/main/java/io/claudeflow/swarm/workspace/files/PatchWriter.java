@@ -98,7 +98,7 @@ public final class PatchWriter {
         }
     }
 
-    private static boolean isBinary(FileVersion file) throws IOException {
+    static boolean isBinary(FileVersion file) throws IOException {
         return file.size() > MAX_TEXT_BYTES || new String(file.bytes(), StandardCharsets.ISO_8859_1).indexOf(0) >= 0;
     }
 
