@@ -33,6 +33,12 @@ class Request:
         return "Run the command `date`" in self.text
 
     @property
+    def prompt(self) -> str:
+        """The texts of the system and of the user, with a blank line between them."""
+        contents = [message["content"] for message in self.body["messages"] if message["role"] in ("system", "user")]
+        return "\n\n".join(text if isinstance(text, str) else "".join(part.get("text", "") for part in text) for text in contents)
+
+    @property
     def outputs(self) -> list[str]:
         """The results of the conversation's tool calls."""
         return [str(message["content"]) for message in self.body["messages"] if message["role"] == "tool"]
