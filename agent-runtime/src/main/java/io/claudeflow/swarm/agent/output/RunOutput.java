@@ -2,9 +2,11 @@ package io.claudeflow.swarm.agent.output;
 
 import io.claudeflow.swarm.kit.text.SecretMask;
 import io.claudeflow.swarm.kit.text.Sha256;
+import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
+import io.claudeflow.swarm.mesh.agent.v1.CheckFindings;
 import io.claudeflow.swarm.mesh.agent.v1.Output;
 import io.claudeflow.swarm.mesh.agent.v1.Piece;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
@@ -158,6 +160,23 @@ public final class RunOutput {
 
     public synchronized void found(TestFinding finding) {
         output.setTestFinding(finding.name());
+    }
+
+    /** @param findings those of an output in which secrets are masked already */
+    public synchronized void findings(Findings findings) {
+        var reported = CheckFindings.newBuilder()
+                .setCount(findings.count())
+                .setFiles(findings.files())
+                .setMessages(findings.messages());
+        findings.groups()
+                .forEach(group -> reported.addGroups(
+                        CheckFindings.Group.newBuilder().setPattern(group.pattern()).setCount(group.count())));
+        output.setFindings(reported);
+    }
+
+    /** @param paths the step paths of the parts whose changes a merge has left out */
+    public synchronized void leftOutParts(List<String> paths) {
+        output.clearLeftOutParts().addAllLeftOutParts(paths);
     }
 
     /** @param paths the files that a proof has taken from its patch */

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.codec;
 
 import io.claudeflow.swarm.hivemind.codec.v1.OutputRecord;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import java.util.Optional;
@@ -33,6 +34,8 @@ final class OutputRecords {
                 .setFailedTest(output.tests().failedTest())
                 .setPassedTest(output.tests().passedTest());
         Optional.ofNullable(output.tests().droppedCode()).ifPresent(record::setDroppedCode);
+        Optional.ofNullable(output.findings()).map(OutputRecords::write).ifPresent(record::setFindings);
+        record.addAllLeftOutParts(output.leftOutParts());
         var sources = output.sources();
         if (sources != null) {
             record.setSources(OutputRecord.Sources.newBuilder()
@@ -66,7 +69,24 @@ final class OutputRecords {
                 new StepOutput.Tests(TestFinding.named(record.getTestFinding()), record.getTestFilesList(),
                         record.getWeakening(), record.getExpectations(), record.getFailedTest(),
                         record.getPassedTest(), record.hasDroppedCode() ? record.getDroppedCode() : null),
-                record.hasSources() ? read(record.getSources()) : null, record.getKeyRefused());
+                record.hasSources() ? read(record.getSources()) : null, record.getKeyRefused(),
+                record.hasFindings() ? read(record.getFindings()) : null, record.getLeftOutPartsList());
+    }
+
+    private static OutputRecord.Findings write(Findings findings) {
+        var record = OutputRecord.Findings.newBuilder()
+                .setCount(findings.count())
+                .setFiles(findings.files())
+                .setMessages(findings.messages());
+        findings.groups()
+                .forEach(group -> record.addGroups(
+                        OutputRecord.Findings.Group.newBuilder().setPattern(group.pattern()).setCount(group.count())));
+        return record.build();
+    }
+
+    private static Findings read(OutputRecord.Findings record) {
+        var groups = record.getGroupsList().stream().map(group -> new Findings.Group(group.getPattern(), group.getCount()));
+        return new Findings(record.getCount(), record.getFiles(), groups.toList(), record.getMessages());
     }
 
     private static StepOutput.Sources read(OutputRecord.Sources record) {

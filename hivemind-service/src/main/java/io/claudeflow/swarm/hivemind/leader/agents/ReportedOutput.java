@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.hivemind.leader.agents;
 
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
+import io.claudeflow.swarm.mesh.agent.v1.CheckFindings;
 import io.claudeflow.swarm.mesh.agent.v1.Sources;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.artifact.ArtifactFiles;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the output that an agent reports. A script can get its agent's token, so the limits are enforced here too. */
 final class ReportedOutput {
     private static final int DIGEST_CHARS = 64;
+    private static final int MAX_PARTS = 64;
 
     private ReportedOutput() {}
 
@@ -48,7 +51,19 @@ final class ReportedOutput {
                         cut(output.getFailedTest(), OutputLimits.MAX_TEXT_CHARS),
                         cut(output.getPassedTest(), OutputLimits.MAX_TEXT_CHARS),
                         output.hasDroppedCode() ? cut(output.getDroppedCode(), OutputLimits.MAX_TEXT_CHARS) : null),
-                output.hasSources() ? sources(output.getSources()) : null, output.getKeyRefused());
+                output.hasSources() ? sources(output.getSources()) : null, output.getKeyRefused(),
+                output.hasFindings() ? findings(output.getFindings()) : null,
+                texts(output.getLeftOutPartsList(), MAX_PARTS));
+    }
+
+    private static Findings findings(CheckFindings reported) {
+        var groups = reported.getGroupsList()
+                .stream()
+                .limit(Findings.MAX_GROUPS)
+                .map(group -> new Findings.Group(cut(group.getPattern(), OutputLimits.MAX_TEXT_CHARS),
+                        Math.max(0, group.getCount())));
+        return new Findings(Math.max(0, reported.getCount()), Math.max(0, reported.getFiles()), groups.toList(),
+                cut(reported.getMessages(), Findings.MAX_MESSAGES_BYTES));
     }
 
     /** Null: they are too long or invalid, so the item counts as not checked. */
@@ -65,10 +80,11 @@ final class ReportedOutput {
     }
 
     private static List<String> texts(List<String> texts) {
-        return texts.stream()
-                .limit(OutputLimits.MAX_ELEMENTS)
-                .map(text -> cut(text, OutputLimits.MAX_TEXT_CHARS))
-                .toList();
+        return texts(texts, OutputLimits.MAX_ELEMENTS);
+    }
+
+    private static List<String> texts(List<String> texts, int most) {
+        return texts.stream().limit(most).map(text -> cut(text, OutputLimits.MAX_TEXT_CHARS)).toList();
     }
 
     private static String cut(String text, int chars) {

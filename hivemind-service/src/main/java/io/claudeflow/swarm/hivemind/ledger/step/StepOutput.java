@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.step;
 
+import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import java.util.List;
@@ -22,10 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param tests what it has found out about tests
  * @param sources where the values of its answer were found; null: they were not looked up
  * @param keyRefused whether the provider has refused the key in its last call of a model
+ * @param findings what the output of a failed baseline or check says about the files; null: the step is neither, or an older agent has run it
+ * @param leftOutParts the step paths of the parts whose changes a merge has left out
  */
 public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
         String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
-        String changedTest, boolean reused, Tests tests, @Nullable Sources sources, boolean keyRefused) {
+        String changedTest, boolean reused, Tests tests, @Nullable Sources sources, boolean keyRefused,
+        @Nullable Findings findings, List<String> leftOutParts) {
     private static final int MAX_EARLIER_LOGS = 15;
     /** About what a piece or a text takes in the heap besides its characters. */
     private static final int OBJECT_BYTES = 160;
@@ -35,6 +39,15 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
         warnings = List.copyOf(warnings);
         matchedArtifacts = List.copyOf(matchedArtifacts);
         files = List.copyOf(files);
+        leftOutParts = List.copyOf(leftOutParts);
+    }
+
+    /** The output of a step that has no findings and has merged no parts. */
+    public StepOutput(int attempt, long seq, List<DataPiece> pieces, List<String> warnings, String resultFlaw,
+            String logTail, List<Integer> matchedArtifacts, List<String> files, String patch, long patchBytes,
+            String changedTest, boolean reused, Tests tests, @Nullable Sources sources, boolean keyRefused) {
+        this(attempt, seq, pieces, warnings, resultFlaw, logTail, matchedArtifacts, files, patch, patchBytes,
+                changedTest, reused, tests, sources, keyRefused, null, List.of());
     }
 
     /**
@@ -86,14 +99,16 @@ public record StepOutput(int attempt, long seq, List<DataPiece> pieces, List<Str
         var kept = logs.stream().skip(Math.max(0, logs.size() - MAX_EARLIER_LOGS));
         return new StepOutput(attempt, now, Stream.concat(kept, pieces.stream()).toList(), warnings, resultFlaw,
                 logTail,
-                matchedArtifacts, files, patch, patchBytes, changedTest, reused, tests, sources, keyRefused);
+                matchedArtifacts, files, patch, patchBytes, changedTest, reused, tests, sources, keyRefused, findings,
+                leftOutParts);
     }
 
     /** About how many bytes it takes. */
     public long size() {
         return OBJECT_BYTES * (1L + pieces.size()) + resultFlaw.length() + logTail.length() + patch.length()
                 + changedTest.length() + tests.size() + (sources == null ? 0 : sources.size())
-                + Stream.of(warnings, files, tests.files())
+                + (findings == null ? 0 : findings.size())
+                + Stream.of(warnings, files, tests.files(), leftOutParts)
                         .flatMap(List::stream)
                         .mapToLong(text -> OBJECT_BYTES + text.length())
                         .sum();
