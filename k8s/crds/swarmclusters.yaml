@@ -1589,6 +1589,14 @@ spec:
                     x-kubernetes-validations:
                     - message: onNoDecision must be fail, queen, retry or option:<name>
                       rule: self in ['fail', 'queen', 'retry'] || self.matches('^option:.+$')
+                  parts:
+                    description: 'For a prompt whose candidates take turns: the most
+                      parts into which a failure of the check in many files is divided.
+                      The parts work side by side, and their patches are merged. 1
+                      turns this off. Default 8.'
+                    maximum: 64.0
+                    minimum: 1.0
+                    type: integer
                   patchReview:
                     description: 'For a prompt whose candidates take turns: whether
                       the task''s last model reviews each patch that has passed. Default

@@ -62,7 +62,7 @@ class Swarm:
             setup: str | None = None, protect: str | Iterable[str] = (), tokens: int | None = None, timeout: str | None = None,
             turns: int | None = None, borrow: bool | None = None, borrow_paths: Inputs = (), env: str | Iterable[str] = (),
             sandbox: bool | None = None, network: bool | None = None, repo: str | None = None, pull_request: bool = False, token_env: str | None = None,
-            at_once: bool = False, patch_review: bool = True, repairs: int | None = None, require_proof: bool = False,
+            at_once: bool = False, patch_review: bool = True, repairs: int | None = None, require_proof: bool = False, parts: int | None = None,
             model: Texts = None, endpoint: Texts = None, key_env: Texts = None, context: Sizes = None, max_cost: float | None = None,
             progress: Progress = show_line) -> _fix.Fix:
         """Makes the shell command `check` pass in a copy of the folder, and returns the verdict and the patch.
@@ -74,7 +74,7 @@ class Swarm:
                   "timeout": timeout, "turns": turns, "borrow": borrow, "borrow-path": _files.listed(borrow_paths), "env": _files.names(env),
                   "sandbox": sandbox, "network": network, "repo": repo, "pull-request": pull_request or None, "token-env": token_env,
                   "at-once": at_once or None, "patch-review": None if patch_review else False, "repairs": repairs,
-                  "require-proof": require_proof or None,
+                  "require-proof": require_proof or None, "parts": parts,
                   "model": models(model, endpoint, key_env, context), "max-cost": max_cost}
         return _fix.run(self._jobs(), check, values, prompt, Path(folder), progress)
 

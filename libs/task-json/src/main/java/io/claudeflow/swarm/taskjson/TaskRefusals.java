@@ -51,14 +51,21 @@ final class TaskRefusals {
                     "consensus.inTurn: needs strategy consensus and inputs"),
             new Rule(spec -> isOn(spec, "patchReview") && !(isOn(spec, "inTurn") && spec.usesLlm()),
                     "consensus.patchReview: needs consensus.inTurn and executor llm"),
+            new Rule(
+                    spec -> !spec.consensus().fields().getOrDefault("parts", "1").equals("1")
+                            && !(isOn(spec, "inTurn") && spec.usesLlm() && hasBaseline(spec)),
+                    "consensus.parts: needs consensus.inTurn, executor llm and consensus.check, and does not go with consensus.baseline: false"),
             needsBaseline("requireProof"), needsBaseline("stopIfPassing"), needsBaseline("stopIfMissing"));
 
     private static Rule needsBaseline(String field) {
         return new Rule(
-                spec -> isOn(spec, field) && (!spec.votesOnPatches()
-                        || !spec.checked() || "false".equals(spec.consensus().fields().get("baseline"))),
+                spec -> isOn(spec, field) && !hasBaseline(spec),
                 "consensus." + field
                         + ": needs strategy consensus, inputs and consensus.check, and does not go with consensus.baseline: false");
+    }
+
+    private static boolean hasBaseline(TaskSpec spec) {
+        return spec.votesOnPatches() && spec.checked() && !"false".equals(spec.consensus().fields().get("baseline"));
     }
 
     private static boolean isOn(TaskSpec spec, String field) {

@@ -48,6 +48,9 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     public static final String STOP_IF_MISSING = "stopIfMissing";
     public static final String IN_TURN = "inTurn";
     public static final String PATCH_REVIEW = "patchReview";
+    public static final String PARTS = "parts";
+    /** The highest value of {@link #PARTS}. */
+    public static final int MAX_PARTS = 64;
     private static final String COMPARE_FIELD = "compareField";
     /** In the log, the fields above have this prefix. It is part of the stored format. */
     private static final String LOGGED = "candidates.";
@@ -74,7 +77,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     private static final List<String> FURTHER = List.of("threshold", "voters.types", "voters.selector.",
             "weights.types.",
             "veto.selector.", "candidates", "check.task", "ballot.task", JUDGE, BASELINE, REPAIRS, REQUIRE_PROOF,
-            STOP_IF_PASSING, STOP_IF_MISSING, IN_TURN, PATCH_REVIEW, COMPARE_FIELD);
+            STOP_IF_PASSING, STOP_IF_MISSING, IN_TURN, PATCH_REVIEW, PARTS, COMPARE_FIELD);
 
     /**
      * The field with the edition of the rules; absent: the first. In the second edition, a round without a result waits for lost
@@ -154,6 +157,9 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         if (all.fields().containsKey(REPAIRS)) {
             var _ = reader.number(REPAIRS, 0, TaskScripts.MAX_REPAIRS);
         }
+        if (all.fields().containsKey(PARTS)) {
+            var _ = reader.number(PARTS, 1, MAX_PARTS);
+        }
         Electorate.check(reader);
         all.fields().keySet().stream().filter(field -> !known(field)).forEach(reader::unknown);
         reader.finish();
@@ -167,7 +173,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         fields.remove(CHECK_RULES);
         fields.remove(PROOF);
         fields.remove(GROUPS);
-        fields.keySet().removeAll(List.of(REPAIRS, LOGGED + REPAIRS, TaskScripts.RETRY_REPAIRS));
+        fields.keySet().removeAll(List.of(REPAIRS, LOGGED + REPAIRS, TaskScripts.RETRY_REPAIRS, PARTS));
         List.of(JUDGE, BASELINE, REQUIRE_PROOF, STOP_IF_PASSING, STOP_IF_MISSING, IN_TURN, PATCH_REVIEW, COMPARE_FIELD)
                 .forEach(field -> Optional.ofNullable(fields.remove(field))
                         .ifPresent(value -> fields.put(LOGGED + field, value)));

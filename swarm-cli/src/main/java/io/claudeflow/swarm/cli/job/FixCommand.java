@@ -86,6 +86,7 @@ public final class FixCommand implements Callable<Integer> {
         request.candidates = patch.candidates;
         request.noPatchReview = patch.noPatchReview;
         request.repairs = patch.repairs;
+        request.parts = patch.parts;
         request.requireProof = patch.requireProof;
         request.protect = patch.protect;
         request.setup = patch.setup;

@@ -14,6 +14,8 @@ public final class FixHelp {
                 new Shown("--prompt", "What to change, even if the check passes; - reads standard input."),
                 new Shown("--candidates",
                         "How many attempts the models get. Default: one for each of several models, or 3."),
+                new Shown("--parts",
+                        "The most agents that share a failure in many files. Default: 8; 1 turns this off."),
                 new Shown("--in-turn",
                         "Start a candidate only if the one before it has no good patch. This is the default."),
                 new Shown("--at-once"),

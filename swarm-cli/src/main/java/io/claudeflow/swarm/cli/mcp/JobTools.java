@@ -131,6 +131,7 @@ record JobTools(ToolCall.Runner calls, SwarmSelection where, ModelOptions model,
         job.check = arguments.json().path("check").asText();
         job.prompt = arguments.text("prompt");
         job.candidates = arguments.number("candidates");
+        job.parts = arguments.number("parts");
         job.atOnce = arguments.flag("atOnce");
         job.noPatchReview = arguments.isOff("patchReview");
         job.repairs = arguments.number("repairs");

@@ -216,6 +216,7 @@ record SwarmTools(ToolCall.Runner calls, ServiceOptions where, AssistantLimits l
         request.model.schema = arguments.json().get("answer");
         request.vote.candidates = arguments.number("candidates");
         request.vote.inTurn = arguments.flag("inTurn");
+        request.vote.parts = arguments.number("parts");
         request.vote.noPatchReview = arguments.isOff("patchReview");
         request.vote.check = arguments.text("check");
         request.vote.requireProof = arguments.flag("requireProof");

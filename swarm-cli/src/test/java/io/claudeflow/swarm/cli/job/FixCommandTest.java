@@ -29,7 +29,7 @@ class FixCommandTest {
         return shell.out()
                 .lines()
                 .map(String::strip)
-                .filter(line -> line.matches("(candidates|inTurn|patchReview|repairs|requireProof):.*"))
+                .filter(line -> line.matches("(candidates|inTurn|parts|patchReview|repairs|requireProof):.*"))
                 .toList();
     }
 
@@ -38,6 +38,17 @@ class FixCommandTest {
         assertEquals(List.of("inTurn: true"), vote());
         assertEquals(List.of("candidates: 2", "inTurn: true", "patchReview: false", "repairs: 0", "requireProof: true"),
                 vote("--in-turn", "--candidates=2", "--no-patch-review", "--repairs=0", "--require-proof"));
+    }
+
+    @Test
+    void partsNeedCandidatesThatTakeTurnsAndABaseline() {
+        assertEquals(List.of("inTurn: true", "parts: 4"), vote("--parts=4"));
+        assertEquals(List.of("parts: 1"), vote("--at-once", "--parts=1"));
+        refuses("--parts may be 1 to 64", "fix", "false", "--parts=0");
+        refuses("--parts may be 1 to 64", "fix", "false", "--parts=65");
+        refuses("--parts does not go with --at-once", "fix", "false", "--parts=4", "--at-once");
+        refuses("--parts needs --in-turn", "task", "submit", "--input=.", "--check=false", "--parts=4",
+                "--prompt=Fix it.");
     }
 
     @Test

@@ -16,9 +16,11 @@ public final class PatchSettings {
     private static final String CANDIDATES = "candidates";
     private static final int DEFAULT_CANDIDATES = 3;
     private static final int DEFAULT_REPAIRS = 2;
+    private static final int DEFAULT_PARTS = 8;
     private static final List<String> ALLOWED = List.of(CANDIDATES, "check.task", VotingRules.JUDGE,
             VotingRules.BASELINE, VotingRules.REPAIRS, VotingRules.REQUIRE_PROOF, VotingRules.STOP_IF_PASSING,
-            VotingRules.STOP_IF_MISSING, VotingRules.IN_TURN, VotingRules.PATCH_REVIEW, "compareField", "deadline");
+            VotingRules.STOP_IF_MISSING, VotingRules.IN_TURN, VotingRules.PATCH_REVIEW, VotingRules.PARTS,
+            "compareField", "deadline");
 
     private PatchSettings() {}
 
@@ -46,6 +48,12 @@ public final class PatchSettings {
     public static int candidates(TaskSpec spec) {
         var given = spec.consensus().fields().get(CANDIDATES);
         return given == null ? defaultCandidates(spec) : Integer.parseInt(given);
+    }
+
+    /** The most parts into which a wide failure is divided; 1: it is not divided. Call it only for a task whose {@link #rules} are valid. */
+    public static int mostParts(Task task) {
+        var given = task.spec().consensus().fields().get(VotingRules.PARTS);
+        return given == null ? DEFAULT_PARTS : Integer.parseInt(given);
     }
 
     /** The voters are the candidates and not their agents, so a candidate keeps its vote when it moves to another agent. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param variables the names of the caller's variables that the check gets
  */
 public record FixRequest(String check, @Nullable String prompt, @Nullable Integer candidates, boolean atOnce,
-        boolean noPatchReview, @Nullable Integer repairs, boolean requireProof, List<String> protect,
+        boolean noPatchReview, @Nullable Integer repairs, @Nullable Integer parts, boolean requireProof, List<String> protect,
         @Nullable BigDecimal maxCost, @Nullable Long tokens, @Nullable Integer turns, @Nullable String repository,
         boolean pullRequest, @Nullable String tokenVariable, @Nullable String author, @Nullable String setup,
         @Nullable Boolean borrow, List<Path> borrowPaths, List<String> variables, @Nullable Boolean sandbox,
@@ -47,6 +47,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
         public boolean atOnce;
         public boolean noPatchReview;
         public @Nullable Integer repairs;
+        public @Nullable Integer parts;
         public boolean requireProof;
         public List<String> protect = List.of();
         public @Nullable BigDecimal maxCost;
@@ -66,7 +67,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
         public @Nullable String execution;
 
         public FixRequest build() {
-            return new FixRequest(check, prompt, candidates, atOnce, noPatchReview, repairs, requireProof, protect,
+            return new FixRequest(check, prompt, candidates, atOnce, noPatchReview, repairs, parts, requireProof, protect,
                     maxCost, tokens, turns, repository, pullRequest, tokenVariable, author, setup, borrow, borrowPaths,
                     variables, sandbox, network, timeout, execution);
         }
@@ -80,6 +81,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
                 "--candidates may be 1 to " + MAX_CANDIDATES);
         require(repository != null || !pullRequest && tokenVariable == null,
                 "--pull-request and --token-env need --repo");
+        require(parts == null || parts <= 1 || !atOnce, "--parts does not go with --at-once; remove one of them");
         require(author == null || pullRequest, "--author needs --pull-request");
         boolean named = !borrowPaths.isEmpty() || !variables.isEmpty();
         require(!named || repository == null,
@@ -100,6 +102,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
         request.vote.inTurn = !atOnce;
         request.vote.noPatchReview = noPatchReview && !atOnce;
         request.vote.repairs = repairs;
+        request.vote.parts = parts;
         request.vote.requireProof = requireProof;
         request.vote.protect = protect;
         request.vote.stopIfPassing = prompt == null;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of a {@link TaskRequest} for candidates, and for the check that chooses among them.
  *
+ * @param parts the most parts into which a wide failure is divided; null: the default of the swarm
  * @param protect patterns of the files that a patch must not change
  * @param stopIfPassing whether the task ends before a model is paid if the check passes without a patch
  * @param stopIfMissing whether the task ends before a model is paid if the check seems to lack a file or a program
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record CandidateRequest(@Nullable Integer candidates, @Nullable String check, boolean inTurn,
         boolean noPatchReview, boolean noBaseline, boolean requireProof, @Nullable Integer repairs,
-        List<String> protect, boolean stopIfPassing, boolean stopIfMissing, boolean swarmChoosesCount) {
+        @Nullable Integer parts, List<String> protect, boolean stopIfPassing, boolean stopIfMissing, boolean swarmChoosesCount) {
+    private static final int MAX_PARTS = 64;
 
     public CandidateRequest {
         protect = List.copyOf(protect);
@@ -38,6 +40,7 @@ public record CandidateRequest(@Nullable Integer candidates, @Nullable String ch
         public boolean noBaseline;
         public boolean requireProof;
         public @Nullable Integer repairs;
+        public @Nullable Integer parts;
         public List<String> protect = List.of();
         public boolean stopIfPassing;
         public boolean stopIfMissing;
@@ -45,13 +48,13 @@ public record CandidateRequest(@Nullable Integer candidates, @Nullable String ch
 
         public CandidateRequest build() {
             return new CandidateRequest(candidates, check, inTurn, noPatchReview, noBaseline, requireProof, repairs,
-                    protect, stopIfPassing, stopIfMissing, swarmChoosesCount);
+                    parts, protect, stopIfPassing, stopIfMissing, swarmChoosesCount);
         }
     }
 
     CandidateRequest withStopIfMissing(boolean stops) {
         return new CandidateRequest(candidates, check, inTurn, noPatchReview, noBaseline, requireProof, repairs,
-                protect, stopIfPassing, stops, swarmChoosesCount);
+                parts, protect, stopIfPassing, stops, swarmChoosesCount);
     }
 
     boolean given() {
@@ -70,6 +73,9 @@ public record CandidateRequest(@Nullable Integer candidates, @Nullable String ch
                 "--repairs needs --prompt, --input and --check; --repo can replace --input");
         require(!inTurn || hasFiles, "--in-turn needs --input or --repo, because it chooses among patches");
         require(!noPatchReview || inTurn && model.given(), "--no-patch-review needs --in-turn and --prompt");
+        require(parts == null || parts >= 1 && parts <= MAX_PARTS, "--parts may be 1 to " + MAX_PARTS);
+        require(parts == null || parts == 1 || inTurn && model.given() && check != null && !noBaseline,
+                "--parts needs --in-turn, --prompt and --check, and does not go with --no-baseline");
         require(candidates == null || !model.tools().contains("shell") || hasFiles || sandboxChosen,
                 "--candidates with --tool shell has no files to work on; add --input . for a patch of this folder, or --sandbox if the candidates need no files");
     }
@@ -98,6 +104,7 @@ public record CandidateRequest(@Nullable Integer candidates, @Nullable String ch
                 consensus.put("patchReview", false);
             }
             Optional.ofNullable(repairs).ifPresent(limit -> consensus.put("repairs", limit));
+            Optional.ofNullable(parts).ifPresent(limit -> consensus.put("parts", limit));
             if (requireProof) {
                 consensus.put("requireProof", true);
             }

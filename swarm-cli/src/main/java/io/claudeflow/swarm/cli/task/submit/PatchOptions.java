@@ -17,6 +17,8 @@ public final class PatchOptions {
     public @Nullable Integer candidates;
     @Option(names = "--in-turn", description = "Start a candidate only if the one before it has no good patch. One review replaces the judges. Default for --candidates: one for each of several models, or 3.")
     public boolean inTurn;
+    @Option(names = "--parts", paramLabel = "N", description = "With --in-turn: the most agents that share a failure of the check in many files. Default: 8; 1 turns this off.")
+    public @Nullable Integer parts;
     @Option(names = "--no-patch-review", description = "With --in-turn: do not ask a model to review a patch that has passed.")
     public boolean noPatchReview;
     @Option(names = "--require-proof", description = "Fail unless a patch is proven: the check has to fail without its fix, and pass with it.")
@@ -62,6 +64,7 @@ public final class PatchOptions {
         request.vote.noPatchReview = noPatchReview;
         request.vote.requireProof = requireProof;
         request.vote.repairs = repairs;
+        request.vote.parts = parts;
         request.vote.protect = protect;
         request.setup = setup;
         request.sandbox = sandbox;

@@ -85,7 +85,9 @@ public record ConsensusSpec(
         @JsonPropertyDescription("In a task with inputs: whether the candidates take turns, the cheapest model first, until one has a good patch. Each learns from those before it, and one review replaces the judges. Default false: they work at once.") //
         @Nullable Boolean inTurn,
         @JsonPropertyDescription("For a prompt whose candidates take turns: whether the task's last model reviews each patch that has passed. Default true.") //
-        @Nullable Boolean patchReview) {
+        @Nullable Boolean patchReview,
+        @JsonPropertyDescription("For a prompt whose candidates take turns: the most parts into which a failure of the check in many files is divided. The parts work side by side, and their patches are merged. 1 turns this off. Default 8.") //
+        @Min(1) @Max(64) @Nullable Integer parts) {
 
     /** How ballots are counted. */
     public enum Mode {
