@@ -1,10 +1,8 @@
 package io.claudeflow.swarm.localswarm.up;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
@@ -12,7 +10,7 @@ import ch.qos.logback.core.util.FileSize;
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.log.LineLayout;
+import io.claudeflow.swarm.kit.log.LineConfigurator;
 import io.claudeflow.swarm.kit.log.Logging;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,20 +28,11 @@ final class SwarmLog {
         if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
             return;
         }
-        // It warns at every request about a resource whose version is not v1.
-        context.getLogger("io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils").setLevel(Level.ERROR);
-        var layout = new LineLayout();
-        layout.setContext(context);
-        layout.start();
-        var encoder = new LayoutWrappingEncoder<ILoggingEvent>();
-        encoder.setContext(context);
-        encoder.setLayout(layout);
-        encoder.start();
         var appender = new RollingFileAppender<ILoggingEvent>();
         appender.setContext(context);
         appender.setName("swarm");
         appender.setFile(file.toString());
-        appender.setEncoder(encoder);
+        appender.setEncoder(LineConfigurator.encoder(context));
         var full = new SizeBasedTriggeringPolicy<ILoggingEvent>();
         full.setContext(context);
         full.setMaxFileSize(FileSize.valueOf(SIZE));

@@ -135,16 +135,17 @@ abstract class TaskDataScenarios {
                 "Completed", "\nran\n");
     }
 
+    /** The filler can leave room for almost one more of its results, so the long result must be larger than those, also when it is compressed. */
     @Test
     void aFullMemoryFailsTheStepThatNeedsALongResult() {
         prints("""
                 task filler 'failFast: false, subtasks: [{name: list, task: seq 40}, {name: each, itemsFrom: list, task: "head -c 360000 /dev/urandom | base64 > $SWARM_RESULT_FILE"}]' >/dev/null
-                task full 'task: "wc -l < $SWARM_RESULTS/lines", subtasks: [{name: lines, task: seq 2 140001}]'
+                task full 'task: "wc -l < $SWARM_RESULTS/lines", subtasks: [{name: lines, task: "head -c 720000 /dev/urandom | base64 -w 96"}]'
                 empty_memory
                 s task retry full --wait
                 """,
                 "Failed: could not be started: the result of lines is cut", "the shared memory did not take it", "full",
-                "\n140000\n");
+                "\n10000\n");
     }
 
     @Tag("thorough")

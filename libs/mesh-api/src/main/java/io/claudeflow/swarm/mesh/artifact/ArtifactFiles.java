@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -22,7 +21,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -113,23 +111,12 @@ public final class ArtifactFiles {
     }
 
     /**
-     * Unpacks an archive, and replaces files of the same names. Each file appears only when it is whole. Returns their relative paths.
+     * Unpacks an archive, and replaces files of the same names. Each file appears only when it is whole.
      *
      * @param folder a real path
+     * @param target returns the file in the folder for the name of an entry; null: the entry is left out
      */
-    public static List<Path> unpack(InputStream archive, Path folder) throws IOException {
-        return unpack(archive, folder, _ -> true);
-    }
-
-    /** The same for some of its entries. {@code wanted} gets the name of each, also of a folder. */
-    public static List<Path> unpack(InputStream archive, Path folder, Predicate<String> wanted) throws IOException {
-        return unpackAs(archive, folder, entry -> wanted.test(entry) ? folder.resolve(entry).normalize() : null);
-    }
-
-    /** The same with other names. {@code target} returns the file in the folder for the name of an entry; null: the entry is left out. */
-    static List<Path> unpackAs(InputStream archive, Path folder, Function<String, @Nullable Path> target)
-            throws IOException {
-        var files = new ArrayList<Path>();
+    static void unpack(InputStream archive, Path folder, Function<String, @Nullable Path> target) throws IOException {
         try (var zip = new ZipInputStream(archive)) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (problem(entry.getName()) != null || folder.resolve(entry.getName()).normalize().equals(folder)) {
@@ -139,13 +126,11 @@ public final class ArtifactFiles {
                 var file = target.apply(entry.getName());
                 if (file != null && !entry.isDirectory()) {
                     write(zip, folder, file, Arrays.equals(entry.getExtra(), EXECUTABLE));
-                    files.add(folder.relativize(file));
                 }
             }
             // A stream may check its content at its end, which comes after the last entry.
             archive.transferTo(OutputStream.nullOutputStream());
         }
-        return files;
     }
 
     private static void write(InputStream content, Path folder, Path file, boolean executable) throws IOException {

@@ -75,7 +75,7 @@ public final class ArtifactMerge {
         try {
             for (var archive : archives.reversed()) {
                 var step = new Step(archive, new HashSet<>());
-                ArtifactFiles.unpackAs(archive.open(taskUid, source), folder, entry -> merge.stage(step, entry));
+                ArtifactFiles.unpack(archive.open(taskUid, source), folder, entry -> merge.stage(step, entry));
             }
             return merge.publish();
         } finally {

@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +62,12 @@ class ArtifactFilesTest {
     private List<Path> copy(String... paths) throws IOException {
         var archive = new ByteArrayOutputStream();
         pack(ArtifactFiles.find(from, List.of(paths)), archive);
-        return ArtifactFiles.unpack(new ByteArrayInputStream(archive.toByteArray()), to);
+        unpack(new ByteArrayInputStream(archive.toByteArray()));
+        return List.copyOf(ArtifactFiles.find(to, List.of("**")));
+    }
+
+    private void unpack(InputStream archive) throws IOException {
+        ArtifactFiles.unpack(archive, to, entry -> to.resolve(entry).normalize());
     }
 
     @Test
@@ -93,7 +99,7 @@ class ArtifactFilesTest {
             zip.putNextEntry(new ZipEntry(name));
         }
         assertThrows(IOException.class,
-                () -> ArtifactFiles.unpack(new ByteArrayInputStream(archive.toByteArray()), to));
+                () -> unpack(new ByteArrayInputStream(archive.toByteArray())));
         assertEquals("private", Files.readString(outside.resolve("token")));
         assertFalse(Files.exists(outside.resolve("new")));
     }
@@ -117,10 +123,10 @@ class ArtifactFilesTest {
         var archive = new StoredArchive("sub.each.0", 1, 1, zip.size(), Sha256.hex("another"), "each (ann)");
 
         var changed = assertThrows(IOException.class,
-                () -> ArtifactFiles.unpack(archive.open("t", _ -> zip.toByteArray()), to));
-        var missing = assertThrows(IOException.class, () -> ArtifactFiles.unpack(archive.open("t", path -> {
+                () -> unpack(archive.open("t", _ -> zip.toByteArray())));
+        var missing = assertThrows(IOException.class, () -> unpack(archive.open("t", path -> {
             throw new FileNotFoundException(path);
-        }), to));
+        })));
 
         assertTrue(changed.toString().contains("the artifacts of each (ann) have been changed"), changed::toString);
         assertTrue(missing.toString().contains("the artifacts of each (ann) are no longer"), missing::toString);

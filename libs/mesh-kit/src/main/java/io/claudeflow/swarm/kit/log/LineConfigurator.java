@@ -48,7 +48,8 @@ public final class LineConfigurator extends ContextAwareBase implements Configur
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    private static ConsoleAppender<ILoggingEvent> standardOutput(LoggerContext context) {
+    /** Returns a started encoder for this project's form of log lines. */
+    public static LayoutWrappingEncoder<ILoggingEvent> encoder(LoggerContext context) {
         var layout = new LineLayout();
         layout.setContext(context);
         layout.start();
@@ -56,10 +57,14 @@ public final class LineConfigurator extends ContextAwareBase implements Configur
         encoder.setContext(context);
         encoder.setLayout(layout);
         encoder.start();
+        return encoder;
+    }
+
+    private static ConsoleAppender<ILoggingEvent> standardOutput(LoggerContext context) {
         var appender = new ConsoleAppender<ILoggingEvent>();
         appender.setContext(context);
         appender.setName("stdout");
-        appender.setEncoder(encoder);
+        appender.setEncoder(encoder(context));
         appender.start();
         return appender;
     }

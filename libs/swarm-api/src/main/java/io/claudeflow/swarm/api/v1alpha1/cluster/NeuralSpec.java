@@ -42,11 +42,6 @@ public record NeuralSpec(
         return !Boolean.FALSE.equals(enabled);
     }
 
-    /** Whether that section of a spec asks for a neural service. */
-    public static boolean served(@Nullable NeuralSpec spec) {
-        return spec != null && spec.on();
-    }
-
     /** What runs the models. */
     public enum Acceleration {
         CPU,
