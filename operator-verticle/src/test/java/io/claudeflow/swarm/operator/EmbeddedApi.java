@@ -4,6 +4,7 @@ import io.claudeflow.swarm.api.v1alpha1.Crds;
 import io.claudeflow.swarm.local.api.ApiServer;
 import io.claudeflow.swarm.local.api.ApiServerConfig;
 import io.claudeflow.swarm.local.api.Credentials;
+import io.claudeflow.swarm.local.pki.CertificateAuthority;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,7 +28,7 @@ final class EmbeddedApi {
     private static KubernetesClient start() {
         try {
             var server = ApiServer
-                    .start(Vertx.vertx(), ApiServerConfig.local(0, null, Credentials.create(List.of())))
+                    .start(Vertx.vertx(), ApiServerConfig.local(0, null, Credentials.create(CertificateAuthority.create("test"), List.of())))
                     .await(20, TimeUnit.SECONDS);
             var client = new KubernetesClientBuilder()
                     .withConfig(Config.fromKubeconfig(server.kubeconfig("test").yaml()))

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.local.api.ApiServerConfig;
 import io.claudeflow.swarm.local.api.Credentials;
 import io.claudeflow.swarm.local.kubeapi.KubeApiServer;
 import io.claudeflow.swarm.local.kubeapi.KubeApiServerConfig;
+import io.claudeflow.swarm.local.pki.CertificateAuthority;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ enum ApiServers {
         @Override
         AutoCloseable start(Path folder, Path kubeconfig) throws IOException, TimeoutException {
             var vertx = Vertx.vertx();
-            var server = ApiServer.start(vertx, ApiServerConfig.local(0, null, Credentials.create(List.of())))
+            var server = ApiServer.start(vertx, ApiServerConfig.local(0, null, Credentials.create(CertificateAuthority.create("test"), List.of())))
                     .await(30, TimeUnit.SECONDS);
             server.kubeconfig("test").write(kubeconfig);
             return () -> {

@@ -44,11 +44,6 @@ final class Lease {
         return held ? Math.max(0, since + period - now) : Long.MAX_VALUE;
     }
 
-    /** True from the start of a session until the lease has ended. */
-    boolean held() {
-        return held;
-    }
-
     void lost() {
         held = false;
     }

@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.agent.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +49,7 @@ class LeaseTest {
     void aNewSessionBeginsANewLease() {
         lease.begin(0, 4_000);
         lease.lost();
-        assertFalse(lease.held());
+        assertEquals(Long.MAX_VALUE, lease.left(0));
 
         lease.begin(9_000, 4_000);
 

@@ -31,11 +31,6 @@ public record Credentials(String caPem, KeyedCertificate server, KeyedCertificat
                 authority.client("service-accounts", List.of()), token());
     }
 
-    /** Creates credentials with a new CA; they are not stored. */
-    public static Credentials create(Collection<String> hosts) {
-        return create(CertificateAuthority.create(AUTHORITY), hosts);
-    }
-
     /**
      * Loads credentials from a directory, and creates those that are missing or about to expire. So tokens and kubeconfigs stay valid after
      * a restart. Blocking.

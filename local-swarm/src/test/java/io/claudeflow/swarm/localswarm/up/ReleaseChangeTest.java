@@ -9,6 +9,7 @@ import io.claudeflow.swarm.local.LocalClusterConfig.ApiServerKind;
 import io.claudeflow.swarm.local.api.ApiServer;
 import io.claudeflow.swarm.local.api.ApiServerConfig;
 import io.claudeflow.swarm.local.api.Credentials;
+import io.claudeflow.swarm.local.pki.CertificateAuthority;
 import io.claudeflow.swarm.mesh.environment.Labels;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -35,7 +36,7 @@ class ReleaseChangeTest {
         var change = new ReleaseChange(data, ApiServerKind.EMBEDDED);
         var mark = folder.resolve("release-embedded");
         var vertx = Vertx.vertx();
-        var server = ApiServer.start(vertx, ApiServerConfig.local(0, null, Credentials.create(List.of()))).await();
+        var server = ApiServer.start(vertx, ApiServerConfig.local(0, null, Credentials.create(CertificateAuthority.create("test"), List.of()))).await();
         server.kubeconfig("test").write(data.kubeconfig());
         try (var client = KubernetesClients.with(Config.fromKubeconfig(data.kubeconfig().toFile())).build()) {
             client.resource(

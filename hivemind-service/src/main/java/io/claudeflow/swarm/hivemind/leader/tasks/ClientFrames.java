@@ -4,7 +4,6 @@ import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.task.Outcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.http.UnreadableRequestException;
-import io.claudeflow.swarm.mesh.task.TasksClient;
 import io.claudeflow.swarm.mesh.task.v1.Accepted;
 import io.claudeflow.swarm.mesh.task.v1.Finished;
 import io.claudeflow.swarm.mesh.task.v1.Refused;
@@ -33,7 +32,7 @@ final class ClientFrames {
             return new SubmittedTask(null, "", FrameFields.plan(work, person).orThrow());
         }
         var others = work.toBuilder().clearJson();
-        if (others.getExecutor().equals(TasksClient.JSON_EXECUTOR)) {
+        if (others.getExecutor().equals("json")) {
             others.clearExecutor();
         }
         if (others.build().getSerializedSize() > 0) {

@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread; futures complete on the client's context.
  */
 public final class TasksClient {
-    /** The executor of a {@link Work} with JSON. A hive-mind that would ignore the JSON rejects it. */
-    public static final String JSON_EXECUTOR = "json";
-
     /** Outcomes are acknowledged after this many, or this many milliseconds after the first of them. */
     private static final int SETTLE_EVERY = 512;
     private static final long SETTLE_AFTER = 50;
@@ -88,9 +85,7 @@ public final class TasksClient {
                 .setSubmit(Submit.newBuilder()
                         .setRequest(request)
                         .setName(name)
-                        .setWork(work.getJson().isEmpty() || !work.getExecutor().isEmpty()
-                                ? work
-                                : work.toBuilder().setExecutor(JSON_EXECUTOR).build())
+                        .setWork(work)
                         .setTraceparent(traceparent))
                 .build();
         var one = new PendingSubmission(frame, now());
