@@ -10,7 +10,12 @@ import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.jobs.fix.FixDelivery;
 import io.claudeflow.swarm.jobs.fix.FixJob;
 import io.claudeflow.swarm.jobs.fix.FixRequest;
+import io.claudeflow.swarm.jobs.fix.UsualCheck;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,8 +34,8 @@ import picocli.CommandLine.Parameters;
         "other:as for 'swarm task submit'"})
 public final class FixCommand implements Callable<Integer> {
     private final CommandContext context;
-    @Parameters(paramLabel = "CHECK", description = "The shell command that has to pass, in quotes.")
-    private String check = "";
+    @Parameters(paramLabel = "CHECK", arity = "0..1", description = "The shell command that has to pass, in quotes. Without it, your project's test command is proposed.")
+    private @Nullable String check;
     @Option(names = "--at-once", description = "Start all candidates together, and let judges choose. It costs more.")
     private boolean atOnce;
     @Option(names = "--apply", description = "Write the patch to your files without asking, unless the swarm distrusts it.")
@@ -77,7 +82,7 @@ public final class FixCommand implements Callable<Integer> {
             prompt.prompt = "-";
         }
         var request = new FixRequest.Builder();
-        request.check = check;
+        request.check = check == null ? proposedCheck() : check;
         request.atOnce = atOnce;
         request.prompt = prompt.text(patch.stdin, context);
         request.tokens = prompt.budget.tokens;
@@ -102,5 +107,16 @@ public final class FixCommand implements Callable<Integer> {
         request.borrowPaths = borrowed.named.paths;
         request.variables = borrowed.named.variables;
         return request.build();
+    }
+
+    /** Returns the project's test command if a person agrees to it. Throws Invalid otherwise. */
+    private String proposedCheck() {
+        var usual = patch.urls.isEmpty() ? UsualCheck.of(context.directory()) : Optional.<String>empty();
+        var missing = "CHECK is missing, which is the command that has to pass with the patch";
+        var proposed = usual.orElseThrow(() -> new SwarmException(ErrorCode.INVALID,
+                missing + "; give your test command before the options, as in: swarm fix 'pytest -q'"));
+        require(context.terminal().confirmAtKeyboard("You have named no check. Use '" + proposed + "'?"),
+                missing + "; to use this project's tests, begin the command with: swarm fix '" + proposed + "'");
+        return proposed;
     }
 }

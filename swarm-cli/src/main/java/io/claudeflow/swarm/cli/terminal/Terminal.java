@@ -1,17 +1,20 @@
 package io.claudeflow.swarm.cli.terminal;
 
+import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.logs.LogSink;
 import java.io.Console;
-import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -25,6 +28,7 @@ public final class Terminal implements LogSink {
      */
     public static final String SIZE = "SWARM_TERMINAL";
 
+    private static final Path KEYBOARD = Path.of("/dev/tty");
     private static final int DEFAULT_ROWS = 24;
     private static final int DEFAULT_COLUMNS = 80;
     private static final int BUFFER = 1 << 16;
@@ -113,7 +117,7 @@ public final class Terminal implements LogSink {
         }
         measured = System.nanoTime();
         try {
-            var asked = new ProcessBuilder("stty", "size").redirectInput(new File("/dev/tty"))
+            var asked = new ProcessBuilder("stty", "size").redirectInput(KEYBOARD.toFile())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try (var answer = asked.inputReader(StandardCharsets.US_ASCII)) {
@@ -236,6 +240,23 @@ public final class Terminal implements LogSink {
                 .map(console -> console.readLine("%s ", question))
                 .map(String::strip)
                 .filter(answer -> !answer.isEmpty());
+    }
+
+    /**
+     * The same as {@link #confirm}, but a terminal is also asked if standard input is a file or a pipe. Use it only where the command would otherwise
+     * fail, because a script that runs in a terminal is asked too.
+     */
+    public boolean confirmAtKeyboard(String question) {
+        if (!ofProcess || !interactive) {
+            return false;
+        }
+        try (var keyboard = Files.newBufferedReader(KEYBOARD)) {
+            text(question + " [y/N] ");
+            return Listener.isYes(Objects.toString(keyboard.readLine(), "").strip());
+        } catch (IOException e) {
+            // A process without a controlling terminal has nobody to ask.
+            return false;
+        }
     }
 
     @Override

@@ -52,6 +52,16 @@ class FixCommandTest {
     }
 
     @Test
+    void aMissingCheckIsExplainedWithTheTestCommandOfTheProject() throws IOException {
+        refuses("give your test command before the options", "fix", "--prompt=Why?");
+
+        Files.writeString(shell.context().directory().resolve("go.mod"), "module shop\n");
+
+        refuses("begin the command with: swarm fix 'go test ./...'", "fix", "--prompt", "-");
+        refuses("give your test command before the options", "fix", "--repo=https://git.example.com/acme/shop");
+    }
+
+    @Test
     void aVoteAtOnceHasNoFieldThatAnEarlierReleaseLacks() {
         assertEquals(List.of(), vote("--at-once", "--no-patch-review"));
     }

@@ -65,7 +65,10 @@ public interface Listener {
 
     /** Asks a question whose default answer is no. Returns true only if a person answers yes. */
     default boolean confirm(String question) {
-        return ask(question + " [y/N]").filter(answer -> Set.of("y", "yes").contains(answer.toLowerCase(Locale.ROOT)))
-                .isPresent();
+        return ask(question + " [y/N]").filter(Listener::isYes).isPresent();
+    }
+
+    static boolean isYes(String answer) {
+        return Set.of("y", "yes").contains(answer.toLowerCase(Locale.ROOT));
     }
 }
