@@ -42,7 +42,7 @@ abstract class IssueScenarios {
     }
 
     private void watchIssues(Gitea.Repository repository) {
-        watchIssues(repository, "--check 'grep right f'");
+        watchIssues(repository, "--check 'grep right f' --candidates 1");
     }
 
     private void watchIssues(Gitea.Repository repository, String options) {
@@ -131,7 +131,7 @@ abstract class IssueScenarios {
         int issue = repository.openIssue(STRANGER, "It is wrong", "The file f should say right.");
         repository.label(issue, LABEL);
 
-        watchIssues(repository, "--check 'cat tests/*.sh | sh -e' --in-turn");
+        watchIssues(repository, "--check 'cat tests/*.sh | sh -e'");
         awaitReportOfAPullRequest(repository, issue);
 
         repository.pullRequest(issue + 1).description().says("**Proven:**", "Closes #" + issue, "Calls of models: 3.");

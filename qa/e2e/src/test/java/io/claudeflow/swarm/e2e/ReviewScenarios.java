@@ -210,7 +210,7 @@ abstract class ReviewScenarios {
         repository.label(repository.openIssue(STRANGER, "It is wrong", "The file f should say right."), LABEL);
         terminal.ok("swarm task submit --name reviews --repo " + repository.url() + " --token-env TOKEN --issue-label "
                 + LABEL + " --reviews --tokens 9000 --tool shell --prompt 'Fix the issue.' --check 'grep right f'"
-                + options);
+                + " --candidates 1" + options);
         await("the pull request").until(() -> repository.commentsBy(SWARM, ISSUE).toString().contains("has opened"));
         provider.served.clear();
         return repository;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 final class RepositoryOptions {
     @Option(names = "--repos", paramLabel = "FILE", description = "A file with up to 1,000 such addresses, one on each line. A # begins a comment.")
     private @Nullable String file;
-    @Option(names = "--issue-label", paramLabel = "LABEL", description = "Look for open issues with this label every two minutes, and open a pull request for each. It needs --max-cost or --tokens.")
+    @Option(names = "--issue-label", paramLabel = "LABEL", description = "Look for open issues with this label every two minutes, and open a pull request for each. It needs --max-cost or --tokens. With --check and without --candidates, it implies --in-turn.")
     private @Nullable String issueLabel;
     @Option(names = "--maintainer", paramLabel = "USER", description = "With --issue-label: only the labels and comments of this user count; may be repeated. Default: everybody who may push.")
     private List<String> maintainers = List.of();

@@ -94,6 +94,9 @@ final class TaskOptions {
         request.items.sheet = table.sheet;
         request.items.sources = table.sources;
         repositories.fill(request.repositories);
+        // Only candidates that take turns get a review, and can divide a wide failure. The budget of each issue limits their cost.
+        request.vote.inTurn |= request.repositories.issueLabel != null && check != null
+                && request.model.prompt != null && patch.candidates == null;
         return request;
     }
 
