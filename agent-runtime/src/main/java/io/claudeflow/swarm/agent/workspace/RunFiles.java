@@ -324,7 +324,7 @@ public final class RunFiles implements AutoCloseable {
         ZipFiles.write(changes.archive(), upload);
         var stored = upload.complete();
         output.stored(DataPiece.Kind.CHANGES, Objects.requireNonNull(stored.digest()), stored.bytes());
-        if (key.path().startsWith(StepKey.CANDIDATE)) {
+        if (StepKey.makesPatch(key.path())) {
             reports.describe(changes, Changes.of(continued()), protect, inputs.keySet());
         }
     }

@@ -75,7 +75,7 @@ public final class SubtaskVariables {
                         .setRequired(!reader.workspace().hasFiles() || reader.script().contains(AgentVariables.ANSWER))
                         .build());
             }
-        } else if (path.startsWith(StepKey.CANDIDATE)) {
+        } else if (StepKey.makesPatch(path)) {
             Optional.ofNullable(VoteSteps.baselineOutput(task))
                     .ifPresent(text -> inputs.add(input(AgentVariables.BASELINE, "baseline", text)));
             TurnReports.notesFor(task, path)

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.patch.Division;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.ReviewPrompt;
@@ -118,7 +119,7 @@ public final class CandidateAnswers {
         waiting.remove(task.uid());
     }
 
-    /** The digest of a step's answer if it is voted on, and for a review its verdict; else empty. */
+    /** The digest of a step's answer if it is voted on, for a review its verdict, and for a coordinator its plan; else empty. */
     public String digest(StepKey key, String value, @Nullable StepOutput output) {
         var task = view.task(key.taskUid());
         if (task == null || task.spec().strategy() != Strategy.CONSENSUS) {
@@ -126,6 +127,9 @@ public final class CandidateAnswers {
         }
         if (key.path().startsWith(StepKey.REVIEW)) {
             return ReviewPrompt.read(name -> answers.field(value, name)).stored();
+        }
+        if (key.path().equals(StepKey.COORDINATOR)) {
+            return Division.plan(task, value);
         }
         var decision = view.decision(task.uid());
         var field = decision == null ? null : decision.rules().compareField();

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
+import io.claudeflow.swarm.hivemind.ledger.patch.Division;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
@@ -17,6 +18,7 @@ import io.claudeflow.swarm.hivemind.topology.Tree;
 import io.claudeflow.swarm.mesh.agent.v1.Colleague;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
+import io.claudeflow.swarm.mesh.agent.v1.MergeWork;
 import io.claudeflow.swarm.mesh.agent.v1.PauseEnd;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Strategy;
@@ -37,7 +39,8 @@ final class LlmAssignments {
             return frame;
         }
         var settings = ReviewPrompt.specAt(task, step.path()).llm();
-        boolean reviews = step.path().startsWith(StepKey.REVIEW);
+        boolean reviews = StepKey.isQuestion(step.path());
+        boolean isPart = step.path().startsWith(StepKey.PART);
         var report = Repairs.checkReport(task, step);
         boolean goesOn = !step.work().failedPatches().isEmpty();
         var work = LlmWork.newBuilder()
@@ -46,10 +49,10 @@ final class LlmAssignments {
                 // Only a rerun and a further round leave a checkpoint without a start.
                 .setRetried(step.checkpoint() != null && step.startedAt() == null && !goesOn)
                 .setChecked(task.spec().canRepair() && !reviews)
-                .setExpectsPatch(PatchSettings.expectsPatch(task) && !reviews)
+                .setExpectsPatch(PatchSettings.expectsPatch(task) && !reviews && !isPart)
                 .setRepetition(StepModels.repetition(task, step.path()))
                 .setCheckReport(report)
-                .setProves(Proofs.areSought(task) && !reviews)
+                .setProves(Proofs.areSought(task) && !reviews && !isPart)
                 .setTestRequest(Repairs.testRequest(step).orElse(""))
                 .setWithdrawsTest(Repairs.withdrawsTest(step))
                 .setAnswer(Objects.toString(settings.answer(), ""))
@@ -58,6 +61,9 @@ final class LlmAssignments {
                                 ? LlmSettings.TURNS_WITH_SHELL_AND_INPUTS
                                 : LlmSettings.TURNS))
                 .setOnlyRepeatable(task.spec().strategy() == Strategy.CONSENSUS);
+        if (Division.isMerge(task, step.path())) {
+            work.setMerge(MergeWork.newBuilder().addAllParts(Division.mergedParts(task)));
+        }
         var agent = view.agent(Objects.requireNonNull(step.holder()).agentUid());
         if (agent != null && agent.coordinates() && shape instanceof Tree && settings.tools().isEmpty() && !reviews
                 && Account.of(task.uid()).equals(task.uid())) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.llm;
 
+import io.claudeflow.swarm.hivemind.ledger.patch.Division;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
@@ -38,7 +39,7 @@ final class TaskDefaults {
 
     private static int ownConversations(Task task) {
         if (task.spec().votesOnPatches()) {
-            return PatchSettings.candidates(task.spec());
+            return PatchSettings.candidates(task.spec()) + Division.parts(task).size();
         }
         return task.spec().strategy() == Strategy.CONSENSUS ? task.candidates().size() : 1;
     }

@@ -71,6 +71,14 @@ public final class PatchVote {
                 : candidates(task, rules);
     }
 
+    /** Returns the coordinator or the parts of a wide failure, and else the first steps of the candidates. */
+    private List<Step> nextWork(Task task, Decision decision) {
+        var missing = Division.missingSteps(task);
+        return missing.isEmpty()
+                ? candidates(task, decision.rules())
+                : missing.stream().map(path -> lifecycle.ready(task, path)).toList();
+    }
+
     /** Returns the first step of each candidate, or only of the first candidate if they take turns. */
     private List<Step> candidates(Task task, VotingRules rules) {
         return PatchSettings.electorate(rules)
@@ -106,14 +114,15 @@ public final class PatchVote {
      */
     public static boolean isPassedOver(Task task, Step step) {
         return step.path().startsWith(StepKey.CANDIDATE) && PatchSettings.takesTurns(task) && task.spec().usesLlm()
-                && !StepModels.isLast(task, step.path());
+                && !Division.isMerge(task, step.path()) && !StepModels.isLast(task, step.path());
     }
 
     /**
      * Continues the vote after a step has ended and has no attempt left.
      *
      * @param reason the code of the step's failure; null if it has completed
-     * @param content identifies the patch that the step has made or checked, see {@link Patches#content}; for a review, see {@link Review#stored}
+     * @param content identifies the patch that the step has made or checked, see {@link Patches#content}; for a review, see {@link Review#stored}; for a
+     *        coordinator, see {@link Division#plan}
      */
     public void stepEnded(Task task, String path, @Nullable String reason, String message, String content) {
         if (path.startsWith(StepKey.INVALID)) {
@@ -130,7 +139,12 @@ public final class PatchVote {
         if (path.equals(StepKey.BASELINE)) {
             BaselineStop.of(task, reason, message)
                     .ifPresentOrElse(request -> lifecycle.end(task, request),
-                            () -> store.put(task.and(candidates(task, decision.rules())).and(secondBaseline(task))));
+                            () -> store.put(task.and(nextWork(task, decision)).and(secondBaseline(task))));
+        } else if (path.equals(StepKey.COORDINATOR)) {
+            var planned = completed ? withMessage(task, path, content) : task;
+            store.put(planned.and(nextWork(planned, decision)));
+        } else if (path.startsWith(StepKey.PART)) {
+            store.put(Division.isUnderWay(task) ? task : task.and(candidates(task, decision.rules())));
         } else if (path.startsWith(StepKey.REVIEW) || path.equals(StepKey.BASELINE_AGAIN)) {
             advance(completed && path.startsWith(StepKey.REVIEW) ? withMessage(task, path, content) : task, decision);
             decisionChanged(settled(decision));

@@ -48,7 +48,7 @@ public final class ReviewPrompt {
     public static TaskSpec specAt(Task task, String path) {
         var spec = task.spec().at(path);
         if (!path.startsWith(StepKey.REVIEW)) {
-            return spec;
+            return StepKey.isOfDivision(path) ? DivisionPrompts.completed(spec, task, path) : spec;
         }
         var data = new HashMap<String, String>();
         data.put("request", Excerpts.head(request(task), MAX_REQUEST_BYTES));
@@ -92,7 +92,7 @@ public final class ReviewPrompt {
         return output != null && isCut(output) || HeadAndTail.length(request(task)) > MAX_REQUEST_BYTES;
     }
 
-    private static String request(Task task) {
+    static String request(Task task) {
         var text = new StringBuilder(task.spec().script());
         task.spec().parameters().forEach((name, value) -> text.append("\n\n").append(name).append(": ").append(value));
         return task.spec().workspace().continues() == null ? text.toString() : FOLLOW_UP + text;

@@ -12,15 +12,25 @@ public final class StepModels {
 
     private StepModels() {}
 
-    /** The first candidate gets the first model, and so on. The last model repeats, and does every other step. */
+    /** The first candidate gets the first model, and so on. The parts and their merge count as the first candidate. The last model repeats, and does every other step. */
     public static String of(Task task, String path) {
         var models = task.spec().llm().models();
         if (models.isEmpty()) {
             return "";
         }
-        return path.startsWith(StepKey.CANDIDATE) && usesCheaperModels(task)
-                ? models.get(Math.min(VoteSteps.number(path), models.size() - 1))
+        return StepKey.makesPatch(path) && usesCheaperModels(task)
+                ? models.get(Math.clamp(position(task, path), 0, models.size() - 1))
                 : models.getLast();
+    }
+
+    /** How many candidates with a model come before that step. It is negative for the merge. */
+    private static int position(Task task, String path) {
+        return path.startsWith(StepKey.PART) ? 0 : VoteSteps.number(path) - Division.merges(task);
+    }
+
+    /** The number of the candidates, with the one that merges the parts. */
+    static int candidates(Task task) {
+        return PatchSettings.candidates(task.spec()) + Division.merges(task);
     }
 
     /** In turn, a cheaper model goes first only if the user's own check can tell that it has failed. */
@@ -31,29 +41,29 @@ public final class StepModels {
 
     /** Whether that candidate has the same model as the last one. */
     static boolean isLast(Task task, String candidate) {
-        return of(task, candidate).equals(of(task, StepKey.CANDIDATE + (PatchSettings.candidates(task.spec()) - 1)));
+        return of(task, candidate).equals(of(task, StepKey.CANDIDATE + (candidates(task) - 1)));
     }
 
     /** How many candidates before that one have the same model. */
     public static int repetition(Task task, String path) {
         return !path.startsWith(StepKey.CANDIDATE) || OlderVotes.lacksGroups(task)
                 ? 0
-                : (int) IntStream.range(0, VoteSteps.number(path))
+                : (int) IntStream.range(Division.merges(task), VoteSteps.number(path))
                         .filter(number -> of(task, StepKey.CANDIDATE + number).equals(of(task, path)))
                         .count();
     }
 
-    /** Whether the vote goes on without this step if it fails, so that there is nothing to retry. That holds for a review, and in turn for a cheaper model. */
+    /** Whether the vote goes on without this step if it fails, so that there is nothing to retry. That holds for a review, a coordinator, and in turn for a cheaper model. */
     public static boolean isDispensable(Task task, String path) {
-        return path.startsWith(StepKey.REVIEW)
+        return StepKey.isQuestion(path)
                 || path.startsWith(StepKey.CANDIDATE) && PatchSettings.takesTurns(task) && !isLast(task, path);
     }
 
     /** The share of the task's budget, up to 1, that may have been spent when this step calls a model. */
     public static double budgetShare(Task task, String path) {
-        if (!path.startsWith(StepKey.CANDIDATE) || !PatchSettings.takesTurns(task)) {
+        if (!StepKey.makesPatch(path) || !PatchSettings.takesTurns(task)) {
             return 1;
         }
-        return !isLast(task, path) ? CHEAPER_SHARE : PatchSettings.wantsReview(task) ? SHARE_BEFORE_REVIEW : 1;
+        return !path.startsWith(StepKey.PART) && !isLast(task, path) ? CHEAPER_SHARE : PatchSettings.wantsReview(task) ? SHARE_BEFORE_REVIEW : 1;
     }
 }

@@ -45,7 +45,7 @@ public final class TurnReports {
 
     /** What a candidate learns of those before it, in at most 2 KiB for each. Empty: it is the first, or the candidates work at once. */
     public static Optional<String> notesFor(Task task, String path) {
-        if (!PatchSettings.takesTurns(task)) {
+        if (!PatchSettings.takesTurns(task) || !path.startsWith(StepKey.CANDIDATE)) {
             return Optional.empty();
         }
         var proofs = new Proofs(task);

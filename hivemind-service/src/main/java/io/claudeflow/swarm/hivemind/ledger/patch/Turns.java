@@ -60,10 +60,11 @@ final class Turns {
             return Optional.empty();
         }
         var passedOver = begun.stream()
+                .filter(step -> !Division.isMerge(task, step.path()))
                 .filter(step -> task.spec().usesLlm() && (!step.hasCompleted() || VoteSteps.hasGivenUp(task, step)))
                 .map(step -> StepModels.of(task, step.path()))
                 .toList();
-        return IntStream.range(VoteSteps.number(present) + 1, PatchSettings.candidates(task.spec()))
+        return IntStream.range(VoteSteps.number(present) + 1, StepModels.candidates(task))
                 .mapToObj(number -> StepKey.CANDIDATE + number)
                 .filter(path -> !passedOver.contains(StepModels.of(task, path))
                         && (!VoteSteps.isFlaky(task) || StepModels.isLast(task, path)))

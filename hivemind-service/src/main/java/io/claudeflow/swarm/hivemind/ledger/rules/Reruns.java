@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.patch.Division;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSteps;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
@@ -123,9 +124,11 @@ final class Reruns {
                 .forEach(steps::add);
         var spec = rerun.applyTo(task.spec().with(workflow)).withBudget(rerun.budget());
         if (rerun.reopensVote()) {
+            boolean hasSameRequest = spec.script().equals(task.spec().script())
+                    && spec.parameters().equals(task.spec().parameters());
             // With a new budget, a conversation that was told to finish continues. One that finished by itself repeats its answer without a model call.
-            boolean keepsPatches = spec.votesOnPatches() && spec.checked() && spec.script().equals(task.spec().script())
-                    && spec.parameters().equals(task.spec().parameters()) && rerun.budget() == null;
+            boolean keepsPatches = spec.votesOnPatches() && spec.checked() && hasSameRequest && rerun.budget() == null;
+            boolean keepsDivision = hasSameRequest && !rerun.all();
             // The same answers would lead to the same vote.
             boolean needsNewAnswers = !spec.votesOnPatches() && spec.equals(task.spec())
                     && task.candidates().stream().allMatch(Step::hasCompleted);
@@ -133,11 +136,20 @@ final class Reruns {
                     .stream()
                     .skip(1)
                     .map(step -> step.with(step.work().with(List.of())))
-                    .map(step -> !step.path().startsWith(StepKey.CANDIDATE) || needsNewAnswers
-                            ? step.reset(false).ended(NOT_RUN)
-                            : keepsPatches && isKept.test(step) && !VoteSteps.hasGivenUp(task, step)
-                                    ? step
-                                    : reset.apply(step).ended(NOT_RUN))
+                    .map(step -> {
+                        if (StepKey.isOfDivision(step.path())) {
+                            return !keepsDivision
+                                    ? step.reset(false).ended(NOT_RUN)
+                                    : isKept.test(step) ? step : reset.apply(step).ended(NOT_RUN);
+                        }
+                        if (!step.path().startsWith(StepKey.CANDIDATE) || needsNewAnswers
+                                || Division.isMerge(task, step.path())) {
+                            return step.reset(false).ended(NOT_RUN);
+                        }
+                        return keepsPatches && isKept.test(step) && !VoteSteps.hasGivenUp(task, step)
+                                ? step
+                                : reset.apply(step).ended(NOT_RUN);
+                    })
                     .forEach(steps::add);
         } else {
             Stream.ofNullable(task.step(StepKey.EXIT)).forEach(exit -> steps.add(exit.reset(false)));

@@ -69,8 +69,9 @@ public final class TaskOutputs {
         return output == null ? Stream.empty() : output.pieces(kind);
     }
 
+    /** The changes of a part count only through the candidate that has merged them. */
     private boolean outvoted(Step step) {
-        return step.path().startsWith(StepKey.CANDIDATE) && !step.isChosen()
+        return step.path().startsWith(StepKey.PART) || step.path().startsWith(StepKey.CANDIDATE) && !step.isChosen()
                 && (task.phase() == TaskPhase.COMPLETED || task.winner().isPresent());
     }
 

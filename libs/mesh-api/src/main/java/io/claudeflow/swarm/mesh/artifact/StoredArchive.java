@@ -53,7 +53,7 @@ public record StoredArchive(String step, int attempt, int parts, long bytes, @Nu
 
     /** The name of a step in this API.  */
     public static String step(String path) {
-        return path.startsWith(StepKey.SUB) || path.startsWith(StepKey.CANDIDATE) ? path.replace('/', '.') : OWN;
+        return path.startsWith(StepKey.SUB) || StepKey.makesPatch(path) ? path.replace('/', '.') : OWN;
     }
 
     /** Begins the names of the saved folders of that step's conversation. It ends with their last dot. */

@@ -22,6 +22,10 @@ public record StepKey(String taskUid, String path, int attempt) {
     public static final String INVALID = CHECK + "invalid-";
     /** The path prefix of the step that runs the check with only the tests of a patch; followed by the number of a candidate with that patch. */
     public static final String PROOF = CHECK + "proof-";
+    /** The path of the step in which a model divides a wide failure into parts. */
+    public static final String COORDINATOR = "coordinator";
+    /** The path prefix of the steps that fix the parts of a wide failure side by side; followed by a number from 0. */
+    public static final String PART = "part/";
     /** The path prefix, instead of {@link #SUB}, of a duplicate step that is started because a subtask's step is slow. */
     public static final String HEDGE = "hedge/";
     /** The path prefix of subtasks' steps. */
@@ -36,8 +40,24 @@ public record StepKey(String taskUid, String path, int attempt) {
         return CANDIDATE + check.substring(prefix.length());
     }
 
-    /** Whether that step is a candidate, a check or a review. */
+    /** Whether that step is a candidate, a check, a review, a coordinator or a part. */
     public static boolean isOfVote(String path) {
-        return path.startsWith(CANDIDATE) || path.startsWith(CHECK) || path.startsWith(REVIEW);
+        return path.startsWith(CANDIDATE) || path.startsWith(CHECK) || path.startsWith(REVIEW)
+                || isOfDivision(path);
+    }
+
+    /** Whether that step is a coordinator or a part. */
+    public static boolean isOfDivision(String path) {
+        return path.equals(COORDINATOR) || path.startsWith(PART);
+    }
+
+    /** Whether that step is one call of a model without tools and without files, whose prompt the hive-mind writes. */
+    public static boolean isQuestion(String path) {
+        return path.startsWith(REVIEW) || path.equals(COORDINATOR);
+    }
+
+    /** Whether that step is a candidate or a part, which have patches of their own. */
+    public static boolean makesPatch(String path) {
+        return path.startsWith(CANDIDATE) || path.startsWith(PART);
     }
 }

@@ -111,7 +111,7 @@ public record TaskSpec(String executor, String script, Map<String, String> param
         return toBuilder().strategy(other).build();
     }
 
-    /** The spec of the step with that path: for a subtask, with its script, executor, schema and agent type instead of the task's. A review has no tools and no files. */
+    /** The spec of the step with that path: for a subtask, with its script, executor, schema and agent type instead of the task's. A review or a coordinator has no tools and no files. */
     public TaskSpec at(String path) {
         if (path.equals(StepKey.EXIT)) {
             return toBuilder().executor(ExecutorType.SHELL.word())
@@ -126,7 +126,7 @@ public record TaskSpec(String executor, String script, Map<String, String> param
                     .script(consensus.fields().getOrDefault(CHECK, ""))
                     .build();
         }
-        if (path.startsWith(StepKey.REVIEW)) {
+        if (StepKey.isQuestion(path)) {
             return toBuilder().llm(LlmSettings.NONE.withModels(llm.models()))
                     .environment(Map.of())
                     .referencedVariables(List.of())
@@ -156,7 +156,7 @@ public record TaskSpec(String executor, String script, Map<String, String> param
 
     /** Whether that step is a conversation without a shell, which uses its agent only to wait. */
     public boolean onlyConverses(String path) {
-        return prompts(path) && (path.startsWith(StepKey.REVIEW) || !llm.tools().contains(LlmSettings.SHELL));
+        return prompts(path) && (StepKey.isQuestion(path) || !llm.tools().contains(LlmSettings.SHELL));
     }
 
     /** Whether one of its steps has the executor llm. */
@@ -168,7 +168,7 @@ public record TaskSpec(String executor, String script, Map<String, String> param
 
     /** Whether the commands of that step ask for a sandbox. By default they do if a model has written them, or has written files that they may run. */
     public boolean sandboxed(String path) {
-        return !path.startsWith(StepKey.REVIEW)
+        return !StepKey.isQuestion(path)
                 && Objects.requireNonNullElse(workspace.sandbox(), runsModelsWork(path));
     }
 

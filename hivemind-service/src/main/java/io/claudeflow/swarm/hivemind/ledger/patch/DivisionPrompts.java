@@ -1,0 +1,89 @@
+package io.claudeflow.swarm.hivemind.ledger.patch;
+
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.agent.Findings;
+import io.claudeflow.swarm.mesh.hivemind.DivisionPlan;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import java.util.HashMap;
+import java.util.stream.Collectors;
+
+/** What the coordinator of a wide failure and its parts are asked. */
+final class DivisionPrompts {
+    private static final String COORDINATOR = """
+            A project's check fails with findings in many files. You coordinate the agents that will meet the request below. They work at the same \
+            time, each in its own copy of the project, and cannot talk to each other. Their changes are then merged by lines.
+
+            Divide the work into at most %d parts, and name each listed file in exactly one part. A folder followed by * stands for all listed files \
+            in that folder.
+            - The job takes as long as its slowest part, so give the parts about equal work. Do not make a part for only a few quick findings.
+            - Keep files together that have to change together.
+            - Give only one part if one small change would fix nearly everything, as when many tests fail on one renamed function.
+            - The agents see the request and the findings of their own files, so do not repeat those. Use the instruction only for what the parts \
+            have to agree on, such as a name, or who may change a shared file that is not listed. It may be empty.
+            Answer at once and briefly, because all agents wait for you.""";
+    private static final String SCHEMA = """
+            {"type":"object","properties":{"parts":{"type":"array","items":{"type":"object","properties":{"files":{"type":"array",\
+            "items":{"type":"string"}},"instruction":{"type":"string"}},"required":["files","instruction"],"additionalProperties":false}}},\
+            "required":["parts"],"additionalProperties":false}""";
+    private static final String PART = """
+
+
+            This work is divided among %d agents that work at the same time, each in its own copy. Fix the findings in your files, which are listed \
+            below. Other agents have the other files with findings, so do not change those. Change any further file only if your findings have \
+            their cause there, and then as few of its lines as you can. The check cannot pass in your copy, and findings that come from the other \
+            agents' files may stay, even in your files. End as soon as your own share is done.""";
+    /** These limits keep the coordinator's request within a context of 16,000 tokens. */
+    private static final int MAX_REQUEST_BYTES = 8 << 10;
+    private static final int MAX_OUTPUT_BYTES = 3 << 10;
+
+    private DivisionPrompts() {}
+
+    /** Completes the spec of the coordinator's step or of a part. */
+    static TaskSpec completed(TaskSpec spec, Task task, String path) {
+        if (path.equals(StepKey.COORDINATOR)) {
+            return ofCoordinator(spec, task);
+        }
+        var parts = Division.parts(task);
+        return parts.stream()
+                .filter(part -> part.path().equals(path))
+                .findFirst()
+                .map(part -> ofPart(spec, part, parts.size()))
+                .orElse(spec);
+    }
+
+    private static TaskSpec ofCoordinator(TaskSpec spec, Task task) {
+        var data = new HashMap<String, String>();
+        data.put("request", Excerpts.head(ReviewPrompt.request(task), MAX_REQUEST_BYTES));
+        data.put("check", Excerpts.head(String.valueOf(VoteSteps.baselineOutput(task)), MAX_OUTPUT_BYTES));
+        Division.findings(task).ifPresent(findings -> {
+            data.put("files with their counts of findings", listed(findings));
+            data.put("messages", findings.messages());
+        });
+        return spec.toBuilder()
+                .script(COORDINATOR.formatted(PatchSettings.mostParts(task)))
+                .parameters(data)
+                .llm(spec.llm().withAnswer(SCHEMA))
+                .build();
+    }
+
+    private static String listed(Findings findings) {
+        return findings.groups()
+                .stream()
+                .map(group -> group.pattern() + " " + group.count())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static TaskSpec ofPart(TaskSpec spec, DivisionPlan.Part part, int count) {
+        var data = new HashMap<>(spec.parameters());
+        data.put(DivisionPlan.OWN_FILES, String.join("\n", part.files()));
+        if (!part.instruction().isBlank()) {
+            data.put("what the coordinator proposes", part.instruction());
+        }
+        return spec.toBuilder()
+                .script(spec.script().stripTrailing() + PART.formatted(count))
+                .parameters(data)
+                .llm(spec.llm().withAnswer(null))
+                .build();
+    }
+}
