@@ -11,7 +11,6 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Workspace;
-import io.claudeflow.swarm.taskjson.conversation.SavedFolder;
 import io.claudeflow.swarm.workspace.environment.Borrowed;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileTimes;
@@ -22,13 +21,11 @@ import io.claudeflow.swarm.workspace.files.PatchWriter;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,19 +35,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The files of one run, which starts with the inputs and with the changes and artifacts of earlier steps. Used on the run's virtual thread. */
 public final class RunFiles implements AutoCloseable {
-    /** Changes up to this size are kept in the checkpoint itself. Without a shared memory, {@link #MAX_INLINE_BYTES} applies instead. */
-    private static final int INLINE_BYTES = 1 << 10;
-    private static final int MAX_INLINE_BYTES = 16 << 10;
-    /** Archiving more than this after each command would slow a conversation down too much. */
-    private static final long MAX_CHECKPOINT_BYTES = 128 << 20;
-    private static final int ZIP_ENTRY_BYTES = 128;
-
-    private static final String ADVICE = "; write temporary files to $TMPDIR, or list them in a .swarmignore";
+    static final String ADVICE = "; write temporary files to $TMPDIR, or list them in a .swarmignore";
 
     private final StepKey key;
     private final Workspace workspace;
@@ -306,7 +295,8 @@ public final class RunFiles implements AutoCloseable {
         return droppedEdits;
     }
 
-    private void storeChanges(Changes changes, List<String> protect) throws IOException {
+    /** Stores changes that need no working copy. Call it after {@link #base}. */
+    public void storeChanges(Changes changes, List<String> protect) throws IOException {
         if (items.reuses()) {
             if (!changes.isEmpty()) {
                 output.warn("its changes of files are not kept, because reuse keeps only results" + ADVICE);
@@ -345,40 +335,12 @@ public final class RunFiles implements AutoCloseable {
         return copy.state(artifacts.find(copy.folder().root()));
     }
 
-    /** Stores the changes for a checkpoint. The old contents of the files are left out, because a checkpoint does not need them. */
-    public SavedFolder save(Changes changes, List<String> emptyFolders, String missing) throws IOException {
-        changes.before().replaceAll((_, _) -> FileVersion.of(new byte[0]));
-        var files = changes.archive();
-        long bytes = files.entrySet()
-                .stream()
-                .mapToLong(file -> ZIP_ENTRY_BYTES + 2L * file.getKey().length() + file.getValue().size())
-                .sum();
-        if (bytes <= (memory.available() ? INLINE_BYTES : MAX_INLINE_BYTES)) {
-            var zip = new ByteArrayOutputStream();
-            ZipFiles.write(files, zip);
-            return new SavedFolder(null, files.isEmpty() ? null : Base64.getEncoder().encodeToString(zip.toByteArray()),
-                    emptyFolders, missing);
-        }
-        if (bytes > MAX_CHECKPOINT_BYTES) {
-            throw new IOException("they have more than " + (MAX_CHECKPOINT_BYTES >> 20) + " MiB" + ADVICE);
-        }
-        var upload = memory.upload(owner(), StoredArchive.checkpoints(key.taskUid(), key.path()) + UUID.randomUUID(), 1,
-                _ -> {});
-        ZipFiles.write(files, upload);
-        return new SavedFolder(upload.complete(), null, emptyFolders, missing);
+    public SavedFolders savedFolders() {
+        return new SavedFolders(key, memory, sources);
     }
 
-    public Changes read(SavedFolder saved) throws IOException {
-        return Changes.of(saved.archive() != null
-                ? sources.stored(saved.archive())
-                : saved.inline() != null ? sources.inline(saved.inline()) : Map.of());
-    }
-
-    /** Deletes the archive of a saved folder that no checkpoint refers to any more. */
-    public void discard(SavedFolder saved) throws IOException {
-        if (saved.archive() != null) {
-            var _ = memory.upload(owner(), saved.archive().step(), 1, _ -> {}).complete();
-        }
+    public StepChanges stepChanges() {
+        return new StepChanges(key.taskUid(), memory, sources);
     }
 
     private String owner() {

@@ -57,7 +57,7 @@ final class ConversationFolder implements Closeable {
         this.output = output;
         var last = conversation.folder();
         try {
-            restored = last == null ? Changes.of(files.continued()) : files.read(last);
+            restored = last == null ? Changes.of(files.continued()) : files.savedFolders().read(last);
         } catch (IOException e) {
             if (e.getCause() instanceof FileNotFoundException) {
                 throw new NoAnswerException("the files of the conversation are no longer in the shared memory");
@@ -161,7 +161,7 @@ final class ConversationFolder implements Closeable {
             if (!state.equals(saved)) {
                 discardReplaced();
                 var ignored = state.ignored().stream().limit(NAMED_PATHS).collect(Collectors.joining(", "));
-                conversation.folder(files.save(folder.changes(state),
+                conversation.folder(files.savedFolders().save(folder.changes(state),
                         state.emptyFolders().stream().limit(MAX_EMPTY_FOLDERS).toList(),
                         ignored.isEmpty() ? "" : "ignored files such as " + ignored)
                         .withPassed(last == null ? null : last.passed()));
@@ -184,7 +184,7 @@ final class ConversationFolder implements Closeable {
 
     private void discardReplaced() throws IOException {
         if (replaced != null) {
-            files.discard(replaced);
+            files.savedFolders().discard(replaced);
             replaced = null;
         }
     }

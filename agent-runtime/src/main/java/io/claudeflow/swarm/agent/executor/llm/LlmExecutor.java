@@ -48,8 +48,11 @@ public final class LlmExecutor implements StepExecutor {
     @Override
     public StepRun start(StepRequest request, StepListener listener) {
         var step = request.llm();
-        return parts == null || step == null
-                ? new Refused(Future.succeededFuture(StepOutcome.notStarted(NO_MODEL)))
+        if (parts == null || step == null) {
+            return new Refused(Future.succeededFuture(StepOutcome.notStarted(NO_MODEL)));
+        }
+        return step.work().hasMerge()
+                ? new MergeRun(parts.vertx(), request, listener).start(step.work().getMerge().getPartsList())
                 : new LlmRun(parts.with(step.calls().gateway().model()), guard, request, step, listener).start();
     }
 

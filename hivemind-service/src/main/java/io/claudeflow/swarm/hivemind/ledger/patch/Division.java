@@ -113,7 +113,7 @@ public final class Division {
         return part.hasCompleted() && output != null && output.patchBytes() > 0;
     }
 
-    /** Why the merged patch has nothing of a part that has ended. It continues the word "because". Empty: the part counts, or has not ended. */
+    /** Why the merged patch lacks some or all changes of a part that has ended. It continues the word "because". Empty: the part counts, or has not ended. */
     public static Optional<String> whyLeftOut(Task task, String path) {
         var part = VoteSteps.current(task, path);
         var end = part == null ? null : part.end();
@@ -130,6 +130,6 @@ public final class Division {
         return Optional.ofNullable(VoteSteps.current(task, MERGE))
                 .map(Step::finalOutput)
                 .filter(merge -> merge.leftOutParts().contains(path))
-                .map(_ -> "its changes conflict with those of another part");
+                .map(_ -> "some of its files conflict with another part; its other files are merged");
     }
 }

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
+import io.claudeflow.swarm.hivemind.ledger.patch.Division;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Patches;
 import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
@@ -14,6 +15,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.Blob;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
@@ -28,6 +30,8 @@ import io.claudeflow.swarm.voting.VotingRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Plays the agents of one vote on patches with all features of this release. */
 final class TestVote {
@@ -98,6 +102,43 @@ final class TestVote {
             run(StepKey.BASELINE_AGAIN, found(finding), 1);
         }
         return this;
+    }
+
+    /** Fails the baseline with three findings in each of so many files, which are named f0, f1 and so on. */
+    TestVote wideBaseline(int files) {
+        var groups = IntStream.range(0, files).mapToObj(at -> new Findings.Group("f" + at, 3)).toList();
+        var key = start(StepKey.BASELINE);
+        ledger.apply(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 1, "many errors", false,
+                120_000, "", "", with(output(key, 0, "", found(TestFinding.CHECK_FAILED)),
+                        new Findings(3 * files, files, groups, "no type"), List.of())));
+        return this;
+    }
+
+    void coordinator(String answer) {
+        ledger.apply(new LedgerCommand.StepFinished(start(StepKey.COORDINATOR), "a", LedgerCommand.Ending.SUCCEEDED, 0,
+                answer, false, 1, "", Division.plan(task(), answer), null));
+    }
+
+    void part(int number, String weakening) {
+        var key = start(StepKey.PART + number);
+        ledger.apply(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "done", false, 1, "",
+                "", output(key, 5, "", new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), weakening, "", "", "", ""))));
+    }
+
+    /** Ends the merge, but not its check. */
+    void merge(int bytes, String... conflicting) {
+        var key = start(Division.MERGE);
+        ledger.apply(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "merged", false, 1, "",
+                "", with(output(key, bytes, "", found(TestFinding.NO_TESTS)), null, List.of(conflicting))));
+    }
+
+    private static StepOutput with(StepOutput plain, @Nullable Findings findings, List<String> leftOut) {
+        return new StepOutput(plain.attempt(), 0, plain.pieces(), List.of(), "", "", List.of(), List.of(),
+                plain.patch(), plain.patchBytes(), "", false, plain.tests(), null, false, findings, leftOut);
+    }
+
+    void cancel() {
+        ledger.apply(new LedgerCommand.Cancel("t", "Ctrl-C"));
     }
 
     /** Ends a baseline, a proof, or the run with invalid files. */

@@ -1,0 +1,26 @@
+package io.claudeflow.swarm.agent.workspace;
+
+import io.claudeflow.swarm.agent.artifact.ArchiveClient;
+import io.claudeflow.swarm.mesh.artifact.StoredArchive;
+import io.claudeflow.swarm.workspace.files.Changes;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/** Reads the changes that the candidates and the parts of a task have stored. Blocks. */
+public record StepChanges(String taskUid, ArchiveClient memory, InputSources sources) {
+    /** Returns the changes by the paths of their steps, in the given order. Throws if a step has stored none. */
+    public SequencedMap<String, Changes> of(List<String> paths) throws IOException {
+        var found = new LinkedHashMap<String, Changes>();
+        var archives = paths.isEmpty() ? List.<StoredArchive>of() : memory.list(taskUid, "changes=true&outvoted=true");
+        for (var path : paths) {
+            var archive = archives.stream()
+                    .filter(one -> one.producer().equals(StoredArchive.step(path)))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("the changes of " + path + " are not in the shared memory"));
+            found.put(path, Changes.of(sources.stored(archive)));
+        }
+        return found;
+    }
+}

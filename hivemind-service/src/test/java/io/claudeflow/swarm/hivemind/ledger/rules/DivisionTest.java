@@ -1,0 +1,136 @@
+package io.claudeflow.swarm.hivemind.ledger.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.patch.Division;
+import io.claudeflow.swarm.hivemind.ledger.patch.Review;
+import io.claudeflow.swarm.hivemind.ledger.patch.ReviewPrompt;
+import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
+import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
+import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DivisionTest {
+    private static final StepOutput.Tests NOTHING = StepOutput.Tests.UNKNOWN;
+    private static final String THREE_PARTS = """
+            {"parts": [{"files": ["f0", "f1"], "instruction": "Call it Row."}, {"files": ["f2", "f3"]}, {"files": ["f4", "f5"]}]}""";
+
+    private static TestVote inTurn(Map<String, String> settings) {
+        return new TestVote(new DecisionSettings(settings).or("inTurn", "true").or("stopIfPassing", "true").fields(),
+                List.of("cheap", "strong"), Map.of());
+    }
+
+    private static TestVote divided() {
+        var vote = inTurn(Map.of()).wideBaseline(6);
+        vote.coordinator(THREE_PARTS);
+        return vote;
+    }
+
+    private static TestVote merged() {
+        var vote = divided();
+        List.of(0, 1, 2).forEach(part -> vote.part(part, ""));
+        vote.merge(15);
+        return vote;
+    }
+
+    @Test
+    void theMergedPartsGetOneVerdictAndAreTheOnlyChangesOfTheTask() {
+        var vote = merged();
+        vote.check(0, true, NOTHING);
+        vote.review(0, Review.Result.ACCEPTED);
+
+        assertEquals("candidate/0 CheckFailedBefore", vote.result());
+        assertEquals(List.of("candidate/0"), new TaskOutputs(vote.task()).artifacts(Set.of())
+                .recorded()
+                .stream()
+                .map(archive -> archive.piece().step())
+                .toList());
+    }
+
+    @Test
+    void theCoordinatorHasNoToolsAndAPartKnowsItsFiles() {
+        var vote = inTurn(Map.of()).wideBaseline(6);
+        var coordinator = ReviewPrompt.specAt(vote.task(), "coordinator");
+        vote.coordinator(THREE_PARTS);
+        var part = ReviewPrompt.specAt(vote.task(), "part/0");
+
+        assertTrue(coordinator.llm().tools().isEmpty() && !coordinator.workspace().hasFiles());
+        assertEquals(List.of("part/0", "part/1", "part/2"), vote.open());
+        assertEquals(Map.of("your files", "f0\nf1", "what the coordinator proposes", "Call it Row."), part.parameters());
+        assertEquals(List.of("strong", "cheap", "cheap", "strong"),
+                Stream.of("coordinator", "part/2", "candidate/1", "candidate/2")
+                        .map(path -> StepModels.of(vote.task(), path))
+                        .toList());
+    }
+
+    @Test
+    void noCoordinatorIsPaidForFewFilesOrForOnePart() {
+        assertEquals(List.of("candidate/0"), inTurn(Map.of()).wideBaseline(5).open());
+        assertEquals(List.of("candidate/0"), inTurn(Map.of("parts", "1")).wideBaseline(40).open());
+    }
+
+    @Test
+    void aCoordinatorThatFailsOrGivesNoPlanLeavesTheWorkToTheCandidates() {
+        var failed = inTurn(Map.of()).wideBaseline(6);
+        failed.fail("coordinator", LedgerCommand.Ending.NO_ANSWER, "no JSON");
+        var unfit = inTurn(Map.of("parts", "2")).wideBaseline(6);
+        unfit.coordinator(THREE_PARTS);
+
+        for (var vote : List.of(failed, unfit)) {
+            assertEquals(List.of("candidate/0"), vote.open());
+            assertFalse(Division.isMerge(vote.task(), "candidate/0"));
+        }
+    }
+
+    @Test
+    void aPartThatFailsOrWeakensTheCheckIsLeftOutAndTheOthersAreMerged() {
+        var vote = divided();
+        vote.fail("part/0", LedgerCommand.Ending.BUDGET_SPENT, "the budget is spent");
+        vote.part(1, "silences mypy in f2");
+        assertEquals(List.of("part/2"), vote.open());
+        vote.part(2, "");
+
+        assertEquals(List.of("candidate/0"), vote.open());
+        assertEquals(List.of("part/2"), Division.mergedParts(vote.task()));
+        assertEquals(List.of("part/1"), Division.unusedPatches(vote.task()));
+    }
+
+    @Test
+    void theMergeUsesUpNoCandidate() {
+        var vote = inTurn(Map.of("candidates", "1", "repairs", "0")).wideBaseline(6);
+        vote.coordinator(THREE_PARTS);
+        List.of(0, 1, 2).forEach(part -> vote.part(part, ""));
+        vote.merge(10, "part/2");
+        vote.check(0, false, NOTHING);
+
+        assertEquals(List.of("candidate/1"), vote.open());
+        assertEquals(List.of("part/2"), Division.unusedPatches(vote.task()));
+        vote.round(1, 20, false);
+        assertEquals(TaskPhase.FAILED, vote.task().phase());
+    }
+
+    @Test
+    void aRetryPaysOnlyForThePartsThatHaveNotCompleted() {
+        var vote = divided();
+        vote.part(1, "");
+        vote.cancel();
+
+        vote.retry(Map.of());
+        vote.wideBaseline(6);
+        assertEquals(List.of("part/0", "part/2"), vote.open());
+        vote.part(0, "");
+        vote.part(2, "");
+
+        assertEquals(List.of("candidate/0"), vote.open());
+        assertEquals(List.of("part/0", "part/1", "part/2"), Division.mergedParts(vote.task()));
+    }
+}
