@@ -18,6 +18,7 @@ import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.Folder;
 import io.claudeflow.swarm.workspace.files.FolderScan;
 import io.claudeflow.swarm.workspace.files.PatchWriter;
+import io.claudeflow.swarm.workspace.files.StepMerge;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.BufferedOutputStream;
@@ -25,7 +26,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +42,7 @@ public final class RunFiles implements AutoCloseable {
     static final String ADVICE = "; write temporary files to $TMPDIR, or list them in a .swarmignore";
 
     private final StepKey key;
+    private final String taskName;
     private final Workspace workspace;
     private final List<String> earlierSubtasks;
     private final List<String> artifactPaths;
@@ -54,13 +55,13 @@ public final class RunFiles implements AutoCloseable {
     private final PatchReports reports;
     private final StepSecrets secrets;
     private final Changes earlier = new Changes();
-    private final List<String> conflicts = new ArrayList<>();
     private List<String> droppedEdits = List.of();
     private NavigableMap<String, FileVersion> inputs = Collections.emptyNavigableMap();
     private @Nullable NavigableMap<String, FileVersion> base;
 
     public RunFiles(StepKey key, Assign assign, ArchiveClient memory, InputSources sources, RunOutput output) {
         this.key = key;
+        taskName = assign.getName();
         this.memory = memory;
         this.sources = sources;
         this.output = output;
@@ -118,24 +119,23 @@ public final class RunFiles implements AutoCloseable {
         return artifactPaths;
     }
 
-    /** The inputs with the changes of earlier steps. Nothing is unpacked for this. */
+    /** The inputs with the merged changes of earlier steps, or a MergeConflictException. Nothing is unpacked for this. */
     public NavigableMap<String, FileVersion> base() throws IOException {
         if (base == null) {
             inputs = items.select(sources.read(workspace.inputs()));
             secrets.searchInputs(inputs, items.ownPath());
             var files = inputs;
+            var merge = new StepMerge("swarm task diff " + taskName);
             for (var archive : earlierChanges()) {
-                conflicts.addAll(earlier.add(Changes.of(sources.stored(archive))));
+                merge.add(archive.stepOption(), Changes.of(sources.stored(archive)));
             }
+            var _ = earlier.add(merge.changes());
             if (isBaseline()) {
-                conflicts.addAll(earlier.add(Changes.of(continued())));
+                var _ = earlier.add(Changes.of(continued()));
             } else if (key.path().startsWith(StepKey.INVALID)) {
                 CheckInputs.invalidate(earlier);
             } else if (key.path().startsWith(StepKey.PROOF)) {
                 output.testFiles(CheckInputs.removeFix(earlier, Changes.of(continued())));
-            }
-            if (!conflicts.isEmpty()) {
-                output.warn(describeConflict() + ", and it got only the last version");
             }
             if (!earlier.isEmpty()) {
                 files = new TreeMap<>(files);
@@ -188,10 +188,6 @@ public final class RunFiles implements AutoCloseable {
                 .toList();
     }
 
-    private String describeConflict() {
-        return "steps that ran side by side have each changed " + conflicts.getFirst();
-    }
-
     public boolean isCheck() {
         return key.path().startsWith(StepKey.CHECK);
     }
@@ -238,10 +234,6 @@ public final class RunFiles implements AutoCloseable {
 
     /** Writes the changes of earlier steps. */
     public void writePatch(Path file) throws IOException {
-        if (!conflicts.isEmpty()) {
-            throw new IOException(
-                    describeConflict() + ", so $SWARM_PATCH would be incomplete; order them with dependsOn");
-        }
         try (var out = new BufferedOutputStream(Files.newOutputStream(file))) {
             new PatchWriter(out, "").write(earlier);
         }

@@ -151,6 +151,13 @@ class UserFilesIT {
     }
 
     @Nested
+    class Merges extends MergeScenarios {
+        Merges() {
+            super(files);
+        }
+    }
+
+    @Nested
     class Proofs extends ProofScenarios {
         Proofs() {
             super(files);

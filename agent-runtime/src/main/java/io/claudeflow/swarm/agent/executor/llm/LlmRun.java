@@ -37,6 +37,7 @@ import io.claudeflow.swarm.taskjson.conversation.Entry;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import io.claudeflow.swarm.taskjson.conversation.Transcript;
 import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.MergeConflictException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -139,7 +140,7 @@ final class LlmRun implements StepRun {
                 case ConversationLoop.Paused(var pause) ->
                     new StepOutcome(StepOutcome.End.PAUSED, -1, "", false, duration(), "", pause, "");
             };
-        } catch (ProtectedFileException e) {
+        } catch (ProtectedFileException | MergeConflictException e) {
             return ended(StepOutcome.End.NO_ANSWER, request.mask().on(String.valueOf(e.getMessage())));
         } catch (IOException | UncheckedIOException e) {
             var cause = e instanceof UncheckedIOException wrapped ? Objects.requireNonNull(wrapped.getCause()) : e;

@@ -17,6 +17,7 @@ import io.claudeflow.swarm.sandbox.StepFolder;
 import io.claudeflow.swarm.workspace.environment.MachineLock;
 import io.claudeflow.swarm.workspace.environment.NetworkNeed;
 import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.MergeConflictException;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,6 +139,9 @@ final class ShellRun {
             }
         } catch (SwarmException e) {
             return Optional.of(notStarted(String.valueOf(e.getMessage())));
+        } catch (MergeConflictException e) {
+            var message = request.mask().on(String.valueOf(e.getMessage()));
+            return Optional.of(StepOutcome.notStarted(message).as(StepOutcome.End.NO_ANSWER, message));
         } catch (IOException e) {
             return Optional.of(notStarted("its files could not be fetched: " + e.getMessage()));
         }

@@ -13,6 +13,8 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.MergeConflictException;
+import io.claudeflow.swarm.workspace.files.StepMerge;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.Closeable;
 import java.io.IOException;
@@ -56,7 +58,7 @@ public final class TaskChanges implements Closeable {
     }
 
     /**
-     * The changes of its completed steps. Throws Invalid if they contradict each other.
+     * The changes of its completed steps, merged by lines. Throws Invalid if they conflict. Candidates are never merged.
      *
      * @param step only the changes of this subtask, item or candidate; null: all
      */
@@ -65,32 +67,32 @@ public final class TaskChanges implements Closeable {
                 ? memory.archives(task.uid(), true, true)
                 : ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES);
         var chosen = all.stream()
-                .filter(archive -> step == null || (name(archive) + "/").startsWith(step + "/"))
+                .filter(archive -> step == null || (archive.stepOption() + "/").startsWith(step + "/"))
                 .toList();
-        var advice = "; choose with --step among " + all.stream().map(TaskChanges::name).limit(10).toList();
+        var advice = "; choose with --step among " + all.stream().map(StoredArchive::stepOption).limit(10).toList();
         if (step != null && chosen.isEmpty()) {
             throw new SwarmException(ErrorCode.NOT_FOUND, step + " has changed nothing, or has not completed" + advice);
         }
-        if (chosen.size() > 1 && name(chosen.getFirst()).startsWith(StepKey.CANDIDATE)) {
+        if (chosen.size() > 1 && chosen.stream().anyMatch(archive -> archive.stepOption().startsWith(StepKey.CANDIDATE))) {
             throw new SwarmException(ErrorCode.INVALID, "no candidate was chosen" + advice);
         }
-        var changes = new Changes();
+        var merge = new StepMerge("swarm task diff " + task.name());
         for (var archive : chosen) {
             var file = downloads.folder().resolve(UUID.randomUUID().toString());
             Files.copy(archive.open(task.uid(), memory::part), file);
-            var conflicts = changes.add(Changes.of(ZipFiles.read(file)));
-            if (!conflicts.isEmpty()) {
-                throw new SwarmException(ErrorCode.INVALID,
-                        name(archive) + " and a step beside it have each changed " + conflicts.getFirst() + advice);
+            try {
+                merge.add(archive.stepOption(), Changes.of(ZipFiles.read(file)));
+            } catch (MergeConflictException e) {
+                throw new SwarmException(ErrorCode.INVALID, String.valueOf(e.getMessage()), e);
             }
         }
-        return changes;
+        return merge.changes();
     }
 
     /** Reads the changes of a step that may have changed nothing. */
     public Changes readIfAny(NamedTask task, String step) throws IOException, InterruptedException {
         return step.startsWith(StepKey.CANDIDATE)
-                || memory.archives(task.uid(), true, false).stream().anyMatch(archive -> name(archive).equals(step))
+                || memory.archives(task.uid(), true, false).stream().anyMatch(archive -> archive.stepOption().equals(step))
                         ? read(task, step)
                         : new Changes();
     }
@@ -99,7 +101,7 @@ public final class TaskChanges implements Closeable {
     public String winner(NamedTask task) throws InterruptedException {
         return ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES)
                 .stream()
-                .map(TaskChanges::name)
+                .map(StoredArchive::stepOption)
                 .filter(name -> name.startsWith(StepKey.CANDIDATE))
                 .findFirst()
                 .orElse(task.winner());
@@ -121,10 +123,6 @@ public final class TaskChanges implements Closeable {
             changes.after().put(file.toString(), FileVersion.of(folder.resolve(file)));
         }
         return changes;
-    }
-
-    private static String name(StoredArchive archive) {
-        return archive.producer().replace('.', '/').replaceFirst("^" + StepKey.SUB, "");
     }
 
     @Override

@@ -76,6 +76,11 @@ public record StoredArchive(String step, int attempt, int parts, long bytes, @Nu
         return step.startsWith(CHANGES) ? step.substring(CHANGES.length()) : step;
     }
 
+    /** The name of that step for the option {@code --step}, such as {@code lint/3} or {@code candidate/0}. */
+    public String stepOption() {
+        return producer().replace('.', '/').replaceFirst("^" + StepKey.SUB, "");
+    }
+
     /** The URL path of an attempt's archive; those of its parts add a slash and a number from 0. */
     public static String path(String taskUid, String step, int attempt) {
         return taskUid.startsWith(UPLOAD) ? UPLOADS + "/" + taskUid : PATH + "/" + taskUid + "/" + step + "/" + attempt;

@@ -105,8 +105,8 @@ final class Delivery {
 
     Deliveries.Outcome deliver(Path folder) throws IOException {
         var stored = new StoredChanges(parts.memory(), task);
-        var changes = stored.download(folder);
-        if (changes.isEmpty()) {
+        var changes = stored.download(folder).orElse(null);
+        if (changes == null) {
             return noChanges();
         }
         var distrust = hasConsent() ? Optional.<String>empty() : distrust(changes);
@@ -132,7 +132,7 @@ final class Delivery {
     }
 
     /** The reason why the patch needs the yes of a person. A script does only what its author has written. */
-    private Optional<String> distrust(List<Path> archives) throws IOException {
+    private Optional<String> distrust(Path archive) throws IOException {
         var spec = task.getSpec();
         var proof = task.getStatus().proof();
         if (proof != null) {
@@ -141,7 +141,7 @@ final class Delivery {
                     : Optional.empty();
         }
         return spec.executor() == SwarmTaskSpec.Executor.LLM && task.getStatus().decision() == null
-                ? DroppedCode.withoutReview(StoredChanges.read(archives), Objects.toString(spec.task(), ""),
+                ? DroppedCode.withoutReview(StoredChanges.read(archive), Objects.toString(spec.task(), ""),
                         spec.parameters())
                 : Optional.empty();
     }
@@ -176,7 +176,7 @@ final class Delivery {
         return pullRequestSpec.number() == null && task.getSpec().continues() == null;
     }
 
-    private Deliveries.Outcome deliverOnOwnBranch(String baseCommit, List<Path> changes) {
+    private Deliveries.Outcome deliverOnOwnBranch(String baseCommit, Path changes) {
         var earlier = forge.newestPullRequest(branch).orElse(null);
         boolean open = earlier != null && earlier.state() == Forge.PullRequest.State.OPEN;
         if (earlier != null && Description.isOf(task, earlier.description())
@@ -223,9 +223,9 @@ final class Delivery {
         return copy;
     }
 
-    private Branches.Commit commit(String baseCommit, List<Path> changes, Branches.Placement placement,
+    private Branches.Commit commit(String baseCommit, Path changes, Branches.Placement placement,
             String replaceable) {
-        return new Branches.Commit(branch, baseCommit, changes, Description.commitMessage(title(), task),
+        return new Branches.Commit(branch, baseCommit, List.of(changes), Description.commitMessage(title(), task),
                 Deliveries.committedAt(task),
                 Objects.toString(pullRequestSpec.author(), ""), placement, replaceable);
     }

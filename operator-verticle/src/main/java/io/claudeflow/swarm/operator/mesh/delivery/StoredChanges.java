@@ -8,14 +8,15 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.operator.mesh.memory.MemoryGateway;
 import io.claudeflow.swarm.workspace.files.Changes;
+import io.claudeflow.swarm.workspace.files.StepMerge;
 import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.zip.ZipFile;
@@ -29,52 +30,58 @@ record StoredChanges(MemoryGateway memory, SwarmTask task) {
                 StandardCharsets.UTF_8);
     }
 
-    /** Writes the archives into that folder, and returns them in their order. */
-    List<Path> download(Path folder) throws IOException {
+    /**
+     * Writes the changes into that folder as one archive, in which the changes of several steps are merged by lines. Returns nothing if no step has
+     * changed a file. Throws a MergeConflictException if two steps conflict.
+     */
+    Optional<Path> download(Path folder) throws IOException {
         var uid = task.ledgerUid();
         var decision = task.getStatus().decision();
         var winner = decision == null || decision.winner() == null ? null : StoredArchive.step(decision.winner());
-        var files = new ArrayList<Path>();
+        var files = new LinkedHashMap<String, Path>();
         // Once the ledger has dropped the task, the list also has the candidates that have lost.
         for (var archive : ((MemoryReply.Archives) memory.ask(new MemoryCommand.ListChanges(uid))).archives()) {
             if (archive.parts() > 0 && (winner == null || archive.producer().equals(winner))) {
-                files.add(folder.resolve(files.size() + ".zip"));
+                var file = folder.resolve(files.size() + ".zip");
+                files.put(archive.stepOption(), file);
                 Files.copy(
                         archive.open(uid,
                                 path -> bytes(new MemoryCommand.ReadPart(uid, archive,
                                         Integer.parseInt(path.substring(path.lastIndexOf('/') + 1))), path)),
-                        files.getLast());
+                        file);
             }
         }
         if (files.isEmpty() && task.getStatus().data().stream().anyMatch(total -> "changes".equals(total.kind()))) {
             throw new FileNotFoundException("the patch is no longer in the shared memory; submit the task again");
         }
-        return files;
+        return files.size() > 1
+                ? Optional.of(merged(files, folder.resolve("merged.zip")))
+                : files.values().stream().findFirst();
     }
 
-    /** The changes of all archives together. The archives have to stay while the changes are in use. */
-    static Changes read(List<Path> archives) throws IOException {
-        var changes = new Changes();
-        for (var archive : archives) {
-            var _ = changes.add(Changes.of(ZipFiles.read(archive)));
+    private Path merged(Map<String, Path> archivesByStep, Path target) throws IOException {
+        var merge = new StepMerge(diffCommand());
+        for (var step : archivesByStep.entrySet()) {
+            merge.add(step.getKey(), read(step.getValue()));
         }
-        return changes;
+        ZipFiles.write(merge.changes().archive(), Files.newOutputStream(target));
+        return target;
     }
 
-    /** The first file that the archives change, and that passes the test. */
-    static Optional<String> first(List<Path> archives, Predicate<String> test) throws IOException {
-        for (var archive : archives) {
-            try (var zip = new ZipFile(archive.toFile())) {
-                var found = zip.stream()
-                        .map(entry -> entry.getName().substring("a/".length()))
-                        .filter(test)
-                        .findFirst();
-                if (found.isPresent()) {
-                    return found;
-                }
-            }
+    private String diffCommand() {
+        return "swarm task diff " + task.getMetadata().getName() + " -n " + task.getMetadata().getNamespace();
+    }
+
+    /** The archive has to stay while the changes are in use. */
+    static Changes read(Path archive) throws IOException {
+        return Changes.of(ZipFiles.read(archive));
+    }
+
+    /** The first file that the archive changes, and that passes the test. */
+    static Optional<String> first(Path archive, Predicate<String> test) throws IOException {
+        try (var zip = new ZipFile(archive.toFile())) {
+            return zip.stream().map(entry -> entry.getName().substring("a/".length())).filter(test).findFirst();
         }
-        return Optional.empty();
     }
 
     private byte[] bytes(MemoryCommand command, String what) throws FileNotFoundException {
