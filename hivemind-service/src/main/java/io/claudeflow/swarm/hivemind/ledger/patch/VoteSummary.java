@@ -1,9 +1,11 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -13,6 +15,7 @@ import io.claudeflow.swarm.voting.DecisionTransitions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +25,12 @@ import org.jspecify.annotations.Nullable;
  * @param baseline how the check has ended on the unchanged inputs
  * @param proofOutput how the check has ended with only the winner's tests
  * @param inTurn true if the candidates take turns, so that those whose turn has not come are missing; otherwise null
+ * @param findings the number of lines in the baseline's output that name a file of the inputs
+ * @param filesWithFindings the number of files that these lines name
  */
 public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @Nullable String reason,
-        @Nullable String baseline, @Nullable String proofOutput, @Nullable Boolean inTurn) {
+        @Nullable String baseline, @Nullable String proofOutput, @Nullable Boolean inTurn,
+        @Nullable Integer findings, @Nullable Integer filesWithFindings) {
     private static final int MAX_ANSWER_BYTES = 4 << 10;
     private static final int MAX_QUOTED_BYTES = 700;
 
@@ -40,11 +46,12 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
      * @param answer what it has said instead of changing a file; null if it has changed one, or has not ended
      * @param whyNot why it did not count, if the candidates take turns and its turn is over; it continues the word "because"
      * @param reviewer the model that reviews or has reviewed its patch, or an empty text for the agent's own; null if no review has begun
+     * @param findings the number of findings in the output of its last check, if that has failed
      */
     public record Candidate(String name, @Nullable String agent, long patchBytes, @Nullable String check,
             @Nullable String message, @Nullable String changedTest, String phase,
             @Nullable List<String> failedRounds, @Nullable Proof proof, @Nullable String model,
-            @Nullable String answer, @Nullable String whyNot, @Nullable String reviewer) {}
+            @Nullable String answer, @Nullable String whyNot, @Nullable String reviewer, @Nullable Integer findings) {}
 
     /** @param decision null if the ledger no longer has it */
     public static VoteSummary of(Task task, @Nullable Decision decision) {
@@ -52,12 +59,18 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
         var passed = all.stream().filter(step -> VoteSteps.hasPassed(task, step)).toList();
         var winner = passed.stream().filter(step -> hasWon(task, step)).findFirst();
         var proofs = new Proofs(task);
+        var findings = findings(VoteSteps.current(task, StepKey.BASELINE));
         return new VoteSummary(all.stream().map(step -> candidate(task, step, proofs)).toList(),
                 winner.map(Step::path).orElse(null),
                 winner.map(step -> reason(task, step, passed, proofs, decision)).orElse(null),
                 VoteSteps.baselineOutput(task),
                 winner.map(proofs::output).filter(text -> !text.isEmpty()).orElse(null),
-                PatchSettings.takesTurns(task) ? Boolean.TRUE : null);
+                PatchSettings.takesTurns(task) ? Boolean.TRUE : null,
+                findings.map(Findings::count).orElse(null), findings.map(Findings::files).orElse(null));
+    }
+
+    private static Optional<Findings> findings(@Nullable Step check) {
+        return Optional.ofNullable(check).map(Step::finalOutput).map(StepOutput::findings);
     }
 
     /** The evidence for the description of a pull request. */
@@ -153,7 +166,8 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
                 proofs.of(step.path()), model.isEmpty() ? null : model,
                 VoteSteps.hasGivenUp(task, step) ? Excerpts.head(step.resultOrEmpty(), MAX_ANSWER_BYTES) : null,
                 isOver(task, step) && !step.isChosen() ? TurnReports.whyNot(task, step, proofs) : null,
-                VoteSteps.current(task, review) == null ? null : StepModels.of(task, review));
+                VoteSteps.current(task, review) == null ? null : StepModels.of(task, review),
+                findings(check).map(Findings::count).orElse(null));
     }
 
     /** Whether a candidate has had its turn. */

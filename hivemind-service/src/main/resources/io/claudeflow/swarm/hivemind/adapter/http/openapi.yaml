@@ -1051,6 +1051,7 @@ components:
               answer: {type: string, description: "What it has said instead of changing a file, up to 4 KiB."}
               whyNot: {type: string, description: "Why it did not count, if the candidates take turns and its turn is over."}
               reviewer: {type: string, description: "The model that reviews or has reviewed its patch. It is empty if the task has no languageModels."}
+              findings: {type: integer, description: "If its last check has failed, the lines of the check's output that name a file of the inputs."}
         baseline: {type: string, description: "In a vote on patches, how the check has ended on the unchanged inputs, with its last lines."}
         closes: {$ref: '#/components/schemas/Duration', description: "How long its round, or its veto, is still open."}
         openedAt: {type: string, format: date-time}
@@ -1858,6 +1859,8 @@ components:
             baseline: {$ref: '#/components/schemas/Decision/properties/baseline'}
             proofOutput: {type: string, description: "How the check has ended with only the winner's tests, with its output."}
             inTurn: {type: boolean, description: "Whether the candidates take turns. Those whose turn has not come are not listed."}
+            findings: {type: integer, description: "If the baseline has failed, the lines of its output that name a file of the inputs."}
+            filesWithFindings: {type: integer, description: The files that these lines name.}
         proof: {$ref: '#/components/schemas/Proof'}
         warnings: {type: array, items: {type: string}, description: "What was cut, dropped, masked or ignored."}
         data:

@@ -1,15 +1,12 @@
 package io.claudeflow.swarm.jobs.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.task.LedgerTask;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.taskjson.conversation.Entry;
-import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,7 +26,7 @@ public record Candidate(String name, String agent, String phase, String check, S
     public static final String IN_REVIEW = "in review";
     public static final String ACCEPTED = "accepted";
     private static final String NOT_REVIEWED = "not reviewed";
-    private static final Set<String> ENDED = Set.of("Completed", "Failed", "Cancelled", "Skipped");
+    static final Set<String> ENDED = Set.of("Completed", "Failed", "Cancelled", "Skipped");
     private static final int MAX_SHOWN_CHARS = 200;
 
     /**
@@ -37,9 +34,11 @@ public record Candidate(String name, String agent, String phase, String check, S
      * @param whyNot why it did not count, if the candidates take turns; it continues the word "because"
      * @param review in review, accepted, objection or not reviewed
      * @param changedNoFile whether it had to change files, and has answered without a change
+     * @param findings the lines of its failed check's output that name a file of the inputs
+     * @param merge whether its patch is the merged parts of a divided fix, and not the work of one conversation
      */
     public record Turn(String model, String answer, String whyNot, String review, String reviewer,
-            boolean changedNoFile) {}
+            boolean changedNoFile, int findings, boolean merge) {}
 
     /** None if the task has no candidates, or the ledger no longer has it. */
     public static List<Candidate> all(LedgerTask.State state) {
@@ -50,12 +49,6 @@ public record Candidate(String name, String agent, String phase, String check, S
                 .toList();
     }
 
-    private static List<Entry> entries(LedgerTask.State state, String step) {
-        return state.conversation(state.task().path("uid").asText(), step)
-                .map(LedgerTask.Conversation::entries)
-                .orElse(List.of());
-    }
-
     /** The path of the step that reviews a candidate's patch. */
     public static String reviewOf(String candidate) {
         return candidate.replace(StepKey.CANDIDATE, StepKey.REVIEW);
@@ -63,40 +56,25 @@ public record Candidate(String name, String agent, String phase, String check, S
 
     private static Candidate of(JsonNode json, LedgerTask.State state) {
         var name = json.path("name").asText();
-        var entries = entries(state, name);
-        // The turns before a follow-up belong to the task that this one continues.
-        var replies = entries.reversed()
-                .stream()
-                .takeWhile(entry -> !(entry instanceof Entry.Notice notice
-                        && notice.kind() == Entry.Notice.Kind.FOLLOW_UP))
-                .filter(Entry.Reply.class::isInstance)
-                .map(Entry.Reply.class::cast)
-                .toList();
-        var answer = replies.isEmpty() || !replies.getFirst().calls().isEmpty() ? "" : replies.getFirst().text();
-        var turn = new Turn(model(json.path("model"), entries), json.path("answer").asText(answer).strip(),
-                json.path("whyNot").asText(), review(json, state.ended()),
-                json.has("reviewer") ? model(json.path("reviewer"), entries(state, reviewOf(name))) : "",
-                json.has("answer"));
+        var activity = Activity.of(state, name);
+        // The vote names only the models that the task has chosen. The conversation knows the swarm's default model too.
+        var reviewer = json.path("reviewer").asText();
+        var turn = new Turn(json.path("model").asText(activity.model()),
+                json.path("answer").asText(activity.answer()).strip(), json.path("whyNot").asText(),
+                review(json, state.ended()),
+                json.has("reviewer") && reviewer.isEmpty() ? Activity.of(state, reviewOf(name)).model() : reviewer,
+                json.has("answer"), json.path("findings").asInt(), isMerge(name, state.task()));
         return new Candidate(name, json.path("agent").asText(), json.path("phase").asText(),
                 json.path("check").asText(), json.path("message").asText(), json.path("patchBytes").asLong(),
-                replies.size(), replies.stream().mapToLong(Entry.Reply::tokens).sum(),
-                replies.stream()
-                        .flatMap(reply -> reply.calls().reversed().stream())
-                        .findFirst()
-                        .map(Candidate::command)
-                        .orElse(""),
+                activity.turns(), activity.tokens(), activity.lastCommand(),
                 json.path("failedRounds").valueStream().map(JsonNode::asText).toList(),
                 !json.has("proof") ? "" : json.at("/proof/proven").asBoolean() ? "proven" : "not proven",
                 json.at("/proof/message").asText(), turn);
     }
 
-    /** The vote names only the models that the task has chosen. The conversation knows the swarm's default model too. */
-    private static String model(JsonNode named, List<Entry> entries) {
-        if (named.asText().isEmpty() && !entries.isEmpty() && entries.getFirst() instanceof Entry.Prompt prompt
-                && prompt.model() != null) {
-            return Objects.toString(prompt.model().model(), "");
-        }
-        return named.asText();
+    /** @param source a task or a decision, with the fields of the hive-mind's API */
+    public static boolean isMerge(String name, JsonNode source) {
+        return name.equals(source.at("/division/merge").textValue());
     }
 
     private static String review(JsonNode json, boolean ended) {
@@ -108,26 +86,23 @@ public record Candidate(String name, String agent, String phase, String check, S
         };
     }
 
-    private static String command(Entry.Call call) {
-        var arguments = JsonValues.parse(call.arguments()).orElse(MissingNode.getInstance());
-        return arguments.has("command")
-                ? "$ " + arguments.path("command").asText()
-                : (call.tool() + " " + arguments.path("path").asText()).strip();
-    }
-
-    /** Its name and its model, without control characters. */
+    /** Its name and its model, without control characters. The merged parts have no model of their own. */
     public String label() {
-        return name + (turn.model().isEmpty() ? "" : " (" + oneLine(turn.model()) + ")");
+        return turn.merge() ? StepKey.labelOfMerge(name) : name + (turn.model().isEmpty() ? "" : " (" + oneLine(turn.model()) + ")");
     }
 
     /** The sentence that says why it did not count, without control characters. */
     public Optional<String> whyNotLine() {
         return Optional.of(oneLine(turn.whyNot()))
                 .filter(why -> !why.isEmpty())
-                .map(why -> label() + " did not count, because " + why + (why.matches(".*[.!?…]") ? "" : "."));
+                .map(why -> sentence(label() + " did not count, because " + why));
     }
 
-    private static String oneLine(String text) {
+    static String sentence(String words) {
+        return words + (words.matches(".*[.!?…]") ? "" : ".");
+    }
+
+    static String oneLine(String text) {
         return text.replaceAll("[\\s\\p{Cc}\\p{Cf}]+", " ").strip();
     }
 
@@ -145,7 +120,9 @@ public record Candidate(String name, String agent, String phase, String check, S
         var by = turn.review().equals(NOT_REVIEWED) || turn.reviewer().isEmpty()
                 ? ""
                 : " by " + oneLine(turn.reviewer());
-        return label() + ": " + state + (proof.isEmpty() ? "" : ", " + proof)
+        return label() + ": " + state
+                + (turn.findings() == 0 || gaveUp ? "" : ", " + Phrases.counted(turn.findings(), "finding"))
+                + (proof.isEmpty() ? "" : ", " + proof)
                 + (turn.review().isEmpty() ? "" : ", " + turn.review() + by)
                 + (failedRounds.isEmpty() ? "" : ", round " + (failedRounds.size() + 1))
                 + (turns == 0 ? "" : String.format(Locale.ROOT, ", turn %d, %,d tokens", turns, tokens))

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.jobs.patch;
 
 import io.claudeflow.swarm.client.caller.Listener;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.task.LedgerTask;
 import io.claudeflow.swarm.client.task.NamedTask;
@@ -87,6 +88,11 @@ public final class CandidateProgress implements AutoCloseable {
         if (!baselinePrinted && !baseline.isEmpty()) {
             baselinePrinted = true;
             baseline.forEach(listener::say);
+            int files = state.task().at("/vote/filesWithFindings").asInt();
+            if (files > 1) {
+                listener.say("Its output has " + Phrases.grouped(state.task().at("/vote/findings").asInt())
+                        + " findings in " + Phrases.grouped(files) + " files.");
+            }
             if (!state.ended()) {
                 warnings.accept(TaskStatus.ofHttp(state.task()).warnings());
             }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class CandidateTest {
     private static String line(String phase, String check, String message, String answer, boolean changedNoFile) {
         return new Candidate("c", "a", phase, check, message, 0, 0, 0, "$ ls", List.of(), "", "",
-                new Candidate.Turn("", answer, "", "", "", changedNoFile)).line();
+                new Candidate.Turn("", answer, "", "", "", changedNoFile, 0, false)).line();
     }
 
     @Test

@@ -19,7 +19,7 @@ class NextStepsTest {
         return NextSteps.afterFailedVote("t", "", codes,
                 List.of(new Candidate("candidate/0", "a", "Failed", "", message, patchBytes, 0, 0, "", List.of(), "",
                         "",
-                        new Candidate.Turn("", "", "", "", "", false))));
+                        new Candidate.Turn("", "", "", "", "", false, 0, false))));
     }
 
     @Test

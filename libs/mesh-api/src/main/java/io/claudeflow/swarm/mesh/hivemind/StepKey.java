@@ -31,6 +31,11 @@ public record StepKey(String taskUid, String path, int attempt) {
     /** The path prefix of subtasks' steps. */
     public static final String SUB = "sub/";
 
+    /** How people are shown the candidate whose patch is the merged parts of a divided fix. */
+    public static String labelOfMerge(String candidate) {
+        return candidate + " (the merged parts)";
+    }
+
     /** The path of the step that runs {@link TaskSpec#onExit}. */
     public static final String EXIT = "onExit";
 
