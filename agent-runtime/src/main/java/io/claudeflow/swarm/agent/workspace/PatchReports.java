@@ -6,11 +6,13 @@ import io.claudeflow.swarm.mesh.hivemind.Workspace;
 import io.claudeflow.swarm.workspace.check.DroppedCode;
 import io.claudeflow.swarm.workspace.check.RemovedFiles;
 import io.claudeflow.swarm.workspace.check.TestChanges;
+import io.claudeflow.swarm.workspace.conflict.Conflicts;
 import io.claudeflow.swarm.workspace.files.ChangedTests;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.FolderScan;
 import io.claudeflow.swarm.workspace.files.PatchHead;
+import io.claudeflow.swarm.workspace.files.TestSplit;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,9 +27,14 @@ import java.util.Set;
  *
  * @param baselineReport how the check has ended on the unchanged inputs; empty: the step has not been told
  * @param request the task's prompt or script, and its parameters
+ * @param merge the conflicts among the inputs. A patch is not blamed for what one side of the merge has
  */
-record PatchReports(RunOutput output, String baselineReport, String request) {
+record PatchReports(RunOutput output, String baselineReport, String request, Conflicts merge) {
     private static final int MAX_NAMED = 3;
+
+    PatchReports with(Conflicts conflicts) {
+        return new PatchReports(output, baselineReport, request, conflicts);
+    }
 
     /**
      * Reports a candidate's patch, and what it does to tests. It reports nothing if the candidate has added nothing.
@@ -41,13 +48,16 @@ record PatchReports(RunOutput output, String baselineReport, String request) {
         }
         var patch = PatchHead.of(changes, OutputLimits.MAX_PATCH_CHARS);
         var added = changes.since(continued);
-        var changedTest = ChangedTests.first(added);
+        var own = merge.ownWork(added);
+        var changedTest = ChangedTests.first(own);
         output.patch(patch.text(), patch.bytes(), changedTest.orElse(""));
-        output.found(CheckInputs.finding(added, protect, inputs));
-        reportWeakening(added);
+        // If the patch has tests of its own, the resolved conflicts are the fix that these tests may need.
+        output.found(CheckInputs.finding(TestSplit.of(own).paths().isEmpty() ? own : added.withoutReminders(), protect,
+                inputs));
+        reportWeakening(own);
         output.droppedCode(droppedCode(added).orElse(""));
         if (changedTest.isEmpty() && !continued.isEmpty()) {
-            ChangedTests.first(changes)
+            ChangedTests.first(merge.ownWork(changes))
                     .ifPresent(path -> output
                             .warn("the earlier patch, which this one includes, changes existing tests in " + path));
         }
@@ -55,7 +65,7 @@ record PatchReports(RunOutput output, String baselineReport, String request) {
 
     /** Which code the patch drops although the task does not concern that code. It continues the words "the patch". */
     Optional<String> droppedCode(Changes patch) throws IOException {
-        return DroppedCode.in(patch, request + "\n" + baselineReport);
+        return DroppedCode.in(merge.ownWork(patch), request + "\n" + baselineReport);
     }
 
     /** What only a run of the check can show is reported by the step that checks the patch. */

@@ -11,6 +11,7 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Workspace;
+import io.claudeflow.swarm.workspace.conflict.Conflicts;
 import io.claudeflow.swarm.workspace.environment.Borrowed;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileTimes;
@@ -35,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files of one run, which starts with the inputs and with the changes and artifacts of earlier steps. Used on the run's virtual thread. */
@@ -52,7 +54,7 @@ public final class RunFiles implements AutoCloseable {
     private final RunArtifacts artifacts;
     private final RunOutput output;
     private final ItemRun items;
-    private final PatchReports reports;
+    private PatchReports reports;
     private final StepSecrets secrets;
     private final Changes earlier = new Changes();
     private List<String> droppedEdits = List.of();
@@ -77,7 +79,8 @@ public final class RunFiles implements AutoCloseable {
                 .filter(input -> input.getVariable().equals(AgentVariables.BASELINE) && input.getSaidCount() > 0)
                 .map(input -> input.getSaid(0).getText())
                 .findFirst()
-                .orElse(""), assign.getScript() + "\n" + String.join("\n", assign.getParametersMap().values()));
+                .orElse(""), assign.getScript() + "\n" + String.join("\n", assign.getParametersMap().values()),
+                Conflicts.NONE);
         if (key.path().equals(StepKey.BASELINE_AGAIN)) {
             output.repeatsStep();
         }
@@ -124,6 +127,8 @@ public final class RunFiles implements AutoCloseable {
         if (base == null) {
             inputs = items.select(sources.read(workspace.inputs()));
             secrets.searchInputs(inputs, items.ownPath());
+            reports = reports.with(Conflicts.in(inputs));
+            inputs = merge().workingFiles(inputs);
             var files = inputs;
             var merge = new StepMerge("swarm task diff " + taskName);
             for (var archive : earlierChanges()) {
@@ -159,7 +164,17 @@ public final class RunFiles implements AutoCloseable {
 
     /** What a model has to know about the inputs. Call it after {@link #base}. */
     public List<String> notesForModel() {
-        return sources.notesForModel();
+        return Stream.concat(sources.notesForModel().stream(), merge().notesForModel().stream()).toList();
+    }
+
+    /** The conflicts of a merge that has stopped in the user's files. Call it after {@link #base}. */
+    public Conflicts merge() {
+        return reports.merge();
+    }
+
+    /** A finding for each of those conflicts that the folder begins with. Call it after {@link #base}. */
+    public List<String> conflictsLeft() throws IOException {
+        return merge().leftBy(earlier, inputs);
     }
 
     /** The files that earlier steps have changed, or, for a check, those that its candidate has changed. Call it after {@link #base}. */
@@ -197,9 +212,9 @@ public final class RunFiles implements AutoCloseable {
         return key.path().equals(StepKey.BASELINE) || key.path().equals(StepKey.BASELINE_AGAIN);
     }
 
-    /** For a check: what its candidate has added to the changes of the task that this one continues. Call it after {@link #base}. */
+    /** For a check: what its candidate has added to the changes of the task that this one continues, and to the sides of a merge. Call it after {@link #base}. */
     public Changes checkedPatch() throws IOException {
-        return earlier.since(Changes.of(continued()));
+        return merge().ownWork(earlier.since(Changes.of(continued())));
     }
 
     /** The upload of {@code spec.continues}; empty if this step continues nothing. */
@@ -261,7 +276,8 @@ public final class RunFiles implements AutoCloseable {
                 if (isConversation || output.hasCalledModel()) {
                     MaskedEdits.restore(changes, output.mask().and(output.fileSecrets()));
                 }
-                var forbidden = changes.paths()
+                var forbidden = changes.withoutReminders()
+                        .paths()
                         .stream()
                         .filter(FolderScan.matcher(Objects.requireNonNullElse(protect, List.of())))
                         .findFirst();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -198,6 +199,28 @@ abstract class FixScenarios {
         files.provider.model = turn -> "SAY I have read the follow-up.";
 
         terminal.ok("swarm task continue " + name + " --wait 'Explain it.'").says("I have read the follow-up.");
+    }
+
+    @Test
+    void aStoppedMergeFailsUntilNoConflictIsLeftAndCanThenBeContinued() {
+        terminal.ok("""
+                mkdir sub tests; echo true > tests/test_a.sh; echo a | tee NEWS > sub/kept; commit
+                git config user.name t; git config user.email t@t; git checkout -qb topic
+                echo theirs > NEWS; rm sub/kept tests/test_a.sh; echo > sub/new; commit; git checkout -q main
+                echo ours | tee NEWS > sub/kept; echo : >> tests/test_a.sh; commit; ! git merge topic""");
+        files.candidates("cat $TMPDIR/merge/{ours,theirs}/NEWS > NEWS; rm tests/test_a.sh",
+                "cat $TMPDIR/merge/{ours,theirs}/NEWS > NEWS; rm -rf tests .swarm-merge");
+
+        var output = terminal.ok("cd sub; swarm fix 'test -e new' --repairs 0 --apply")
+                .says("there are conflicts outside this folder", "candidate/0 did not count", "candidate/1 has won",
+                        "Proven:");
+        terminal.ok(output.content()
+                .lines()
+                .filter(line -> line.startsWith("  git -C"))
+                .collect(Collectors.joining("\n", "export GIT_EDITOR=true\n", "")));
+
+        assertEquals(List.of("ours", "theirs", "NEWS", "f", "sub/kept", "sub/new"),
+                terminal.stdout("git show HEAD^2 >/dev/null; git show HEAD:NEWS; git ls-files; git status -s").lines());
     }
 
     @Tag("thorough")

@@ -172,9 +172,11 @@ final class CheckRun {
     }
 
     private StepCommands.Exit run(CheckTurns turns, List<String> program) throws IOException, InterruptedException {
-        return files.step().equals(StepKey.BASELINE_AGAIN)
+        var exit = files.step().equals(StepKey.BASELINE_AGAIN)
                 ? turns.runOnce(program, REPETITION_TIMEOUT)
                 : turns.run(program, files.isBaseline() ? BASELINE_TIMEOUT : null);
+        // A proof has to show what the patch's tests notice, so conflicts do not fail it.
+        return files.step().startsWith(StepKey.PROOF) ? exit : exit.failedBy(files.conflictsLeft());
     }
 
     /** Names a test of the patch that has failed, or else one that has passed with the whole patch. */

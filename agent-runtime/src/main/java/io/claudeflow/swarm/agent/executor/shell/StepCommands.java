@@ -11,6 +11,7 @@ import io.claudeflow.swarm.sandbox.Isolation;
 import io.claudeflow.swarm.sandbox.StepFolder;
 import io.claudeflow.swarm.workspace.environment.NetworkNeed;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,17 @@ final class StepCommands {
     record Exit(int code, @Nullable Stop stop, ScriptOutput output, Set<String> masked) {
         boolean succeeded() {
             return code == 0 && stop == null;
+        }
+
+        /** Adds the agent's own findings to the output. If there is one, the command has failed. */
+        Exit failedBy(List<String> findings) {
+            if (findings.isEmpty()) {
+                return this;
+            }
+            output.standardError(findings.stream()
+                    .map(line -> new LineSplitter.Piece((line + "\n").getBytes(StandardCharsets.UTF_8), true))
+                    .toList());
+            return new Exit(code == 0 ? 1 : code, stop, output, masked);
         }
     }
 

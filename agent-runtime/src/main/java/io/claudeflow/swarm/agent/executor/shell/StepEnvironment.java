@@ -17,6 +17,7 @@ import io.claudeflow.swarm.workspace.environment.MachineLock;
 import io.claudeflow.swarm.workspace.environment.OfflineSettings;
 import io.claudeflow.swarm.workspace.environment.StepMount;
 import io.claudeflow.swarm.workspace.environment.StepView;
+import io.claudeflow.swarm.workspace.files.Folder;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.Closeable;
 import java.io.IOException;
@@ -101,6 +102,9 @@ final class StepEnvironment implements Closeable {
         if (copy != null && files != null && needsRepository(files)) {
             new StepRepositories(shared.config(), folder, view, output).create(files, copy,
                     borrowing == null || cleansUp() ? List.of() : borrowing.list().repository().histories());
+        }
+        if (files != null && request.llm() != null) {
+            files.merge().writeTo(new Folder(folder.temporary()));
         }
         var variables = variables(resumes);
         if (request.inputs().sandboxed() && !sandboxed) {

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.caller.ProcessEnd;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.jobs.patch.Distrust;
+import io.claudeflow.swarm.jobs.patch.MergeCommands;
 import io.claudeflow.swarm.jobs.patch.VerdictLines;
 import io.claudeflow.swarm.jobs.run.JobReport;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -76,8 +77,12 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
                 case FixOutcome.PullRequest _ -> withoutPatch(outcome, ExitCode.OK);
                 case FixOutcome.PullRequestAwaitsConsent _ -> withoutPatch(outcome, ExitCode.FAILED);
                 case FixOutcome.Failed failed -> withoutPatch(outcome, failed.exitCode());
-                case FixOutcome.NothingToFix _ -> withoutPatch(outcome, ExitCode.OK,
-                        "There is nothing to fix, and no model was called. To ask for a change, add --prompt TEXT.");
+                case FixOutcome.NothingToFix _ -> {
+                    caller.listener()
+                            .say("There is nothing to fix, and no model was called. To ask for a change, add --prompt TEXT.");
+                    sayMergeCommands(outcome, List.of());
+                    yield withoutPatch(outcome, ExitCode.OK);
+                }
                 case FixOutcome.SomethingMissing _ -> withoutPatch(outcome, ExitCode.FAILED,
                         "No model was called. Run the command again with the options that the warning names.");
                 case FixOutcome.NoChanges unchanged -> {
@@ -158,7 +163,7 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
         }
     }
 
-    private Delivered apply(FixPatch patch, Path saved, FixOutcome outcome) throws IOException {
+    private Delivered apply(FixPatch patch, Path saved, FixOutcome outcome) throws IOException, InterruptedException {
         try {
             patch.apply(caller.listener());
         } catch (IOException e) {
@@ -167,6 +172,14 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
             return new Delivered(outcome, ExitCode.FAILED, patch.files(), false);
         }
         Files.delete(saved);
+        sayMergeCommands(outcome, patch.files());
         return new Delivered(outcome, ExitCode.OK, patch.files(), true);
+    }
+
+    private void sayMergeCommands(FixOutcome outcome, List<String> written) throws IOException, InterruptedException {
+        var folder = outcome.ended().folder();
+        if (folder != null) {
+            MergeCommands.say(folder, written, caller.listener());
+        }
     }
 }

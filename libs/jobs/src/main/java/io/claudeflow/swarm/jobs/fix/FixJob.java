@@ -10,7 +10,7 @@ import io.claudeflow.swarm.client.task.TaskFolder;
 import io.claudeflow.swarm.client.task.TaskView;
 import io.claudeflow.swarm.client.task.TaskWait;
 import io.claudeflow.swarm.jobs.patch.Distrust;
-import io.claudeflow.swarm.jobs.patch.IgnoredFolder;
+import io.claudeflow.swarm.jobs.patch.EnteredFolder;
 import io.claudeflow.swarm.jobs.repository.PullRequests;
 import io.claudeflow.swarm.jobs.result.TaskFollower;
 import io.claudeflow.swarm.jobs.run.JobRunner;
@@ -42,16 +42,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record FixJob(Submission submission, @Nullable Path folder) {
     /**
-     * Checks the request and reads the caller's folder, without a swarm. If git ignores that folder, the task gets the whole repository. Throws
+     * Checks the request and reads the caller's folder, without a swarm. For an {@link EnteredFolder}, the task gets the whole repository. Throws
      * Invalid.
      */
     public static FixJob of(FixRequest request, Caller caller) throws InterruptedException {
-        var ignored = request.repository() == null ? IgnoredFolder.of(caller) : Optional.<IgnoredFolder>empty();
-        var inRoot = caller.in(ignored.map(IgnoredFolder::top).orElse(caller.directory()));
+        var entered = request.repository() == null ? EnteredFolder.of(caller) : Optional.<EnteredFolder>empty();
+        var inRoot = caller.in(entered.map(EnteredFolder::top).orElse(caller.directory()));
         var task = request.task(inRoot);
-        ignored.ifPresent(folder -> {
+        entered.ifPresent(folder -> {
             caller.listener()
-                    .say("git ignores this folder, so the task gets " + folder.top() + ", and runs the check in "
+                    .say(folder.reason() + ", so the task gets " + folder.top() + ", and runs the check in "
                             + folder.quoted());
             task.vote.check = folder.entering(request.check());
         });

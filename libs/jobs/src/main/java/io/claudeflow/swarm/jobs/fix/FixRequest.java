@@ -6,11 +6,11 @@ import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.task.TaskFolder;
 import io.claudeflow.swarm.jobs.submit.TaskRequest;
+import io.claudeflow.swarm.workspace.input.StoppedMerge;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +32,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
     /** In dollars. This amount is the default of mini-swe-agent too. */
     private static final BigDecimal DEFAULT_COST = BigDecimal.valueOf(3);
     private static final String DEFAULT_PROMPT = "Make the failing check pass\n\nFind the cause, and fix it with a small change. Do not skip or remove tests, and change what a test expects only if that is wrong.";
+    private static final String MERGE_PROMPT = "Finish the %s that has stopped\n\nResolve each conflict so that the changes of both sides are kept, as far as they fit together, and make the check pass. What one side has removed or replaced may go.";
 
     public FixRequest {
         protect = List.copyOf(protect);
@@ -74,7 +75,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
     }
 
     /** Returns the task for the files in the caller's folder, or for the repository. Throws Invalid. */
-    TaskRequest.Builder task(Caller caller) {
+    TaskRequest.Builder task(Caller caller) throws InterruptedException {
         require(!check.isBlank(), "CHECK is empty; name the command that has to pass, such as 'pytest -q'");
         require(prompt == null || !prompt.isBlank(), "--prompt is empty; say what to change, or leave it out");
         require(candidates == null || candidates >= 1 && candidates <= MAX_CANDIDATES,
@@ -91,7 +92,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
         require(repository != null || !caller.home().startsWith(caller.directory()),
                 "the models would get all files in " + caller.directory()
                         + "; change to the folder of a project first");
-        var request = TaskRequest.ofJob(JobLabel.FIX, Objects.requireNonNullElse(prompt, DEFAULT_PROMPT), tokens);
+        var request = TaskRequest.ofJob(JobLabel.FIX, prompt == null ? defaultPrompt(caller) : prompt, tokens);
         request.model.maxCost = maxCost;
         request.defaultCost = DEFAULT_COST;
         request.model.tools = List.of("shell");
@@ -123,5 +124,13 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
         request.repositories.tokenVariable = tokenVariable;
         request.repositories.author = author;
         return request;
+    }
+
+    private String defaultPrompt(Caller caller) throws InterruptedException {
+        return repository != null
+                ? DEFAULT_PROMPT
+                : StoppedMerge.in(caller.directory())
+                        .map(merge -> MERGE_PROMPT.formatted(merge.name()))
+                        .orElse(DEFAULT_PROMPT);
     }
 }

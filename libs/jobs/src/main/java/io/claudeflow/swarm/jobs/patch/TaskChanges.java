@@ -63,6 +63,10 @@ public final class TaskChanges implements Closeable {
      * @param step only the changes of this subtask, item or candidate; null: all
      */
     public Changes read(NamedTask task, @Nullable String step) throws IOException, InterruptedException {
+        return readStored(task, step).withoutReminders();
+    }
+
+    private Changes readStored(NamedTask task, @Nullable String step) throws IOException, InterruptedException {
         var all = step != null && step.startsWith(StepKey.CANDIDATE)
                 ? memory.archives(task.uid(), true, true)
                 : ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES);
@@ -109,7 +113,7 @@ public final class TaskChanges implements Closeable {
 
     /** All that the task has added to its folder, because artifacts are not among the changes. */
     public Changes readWithArtifacts(NamedTask task) throws IOException, InterruptedException {
-        var changes = read(task, null);
+        var changes = readStored(task, null);
         changes.after().putAll(readArtifacts(task).after());
         return changes;
     }

@@ -64,6 +64,9 @@ public record TaskDiff(Caller caller, KubeApi api, NamedTask task, String name, 
             }
             if (apply) {
                 new WorkingTree(caller.directory()).applyAndSay(patch, caller.listener());
+                if (step == null && !task.winner().isEmpty()) {
+                    MergeCommands.say(caller.directory(), patch.paths(), caller.listener());
+                }
             } else {
                 write(patch, fromRepository, out);
             }
@@ -82,11 +85,11 @@ public record TaskDiff(Caller caller, KubeApi api, NamedTask task, String name, 
         }
         Usage.require(step != null || phase().equals("Completed"),
                 name + " has not completed; --step prints the changes of a subtask or a candidate that has");
-        var ignored = IgnoredFolder.of(caller).filter(folder -> resource != null && folder.isEnteredBy(resource));
-        if (ignored.isPresent()) {
+        var entered = EnteredFolder.of(caller).filter(folder -> resource != null && folder.isEnteredBy(resource));
+        if (entered.isPresent()) {
             throw new SwarmException(ErrorCode.INVALID, name
                     + " has changed the whole repository, and git apply would miss its files from this folder; run the command in "
-                    + ignored.get().top());
+                    + entered.get().top());
         }
     }
 

@@ -74,6 +74,9 @@ public final class Submission {
         request.check();
         text = prompt == null ? Objects.requireNonNullElse(request.script(), "") : prompt;
         files = request.inputs().given() ? request.inputs().read(caller) : null;
+        if (files != null && request.vote().check() != null) {
+            files.addConflicts(caller.directory());
+        }
         request.vote().warnOfIgnoredFolder(files, caller);
         var _ = request.items().outputFile(caller);
         items = request.items().read(caller, files);

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record Changes(NavigableMap<String, FileVersion> before, NavigableMap<String, FileVersion> after) {
     /** In the upload of {@code spec.continues}: the name of the conversation beside the changes. */
     public static final String CONVERSATION = "conversation.json";
+    /** The folder of a working copy with the reminders of a merge's conflicts. The user has no such files. */
+    public static final String REMINDERS = ".swarm-merge/undecided/";
 
     public Changes() {
         this(new TreeMap<>(), new TreeMap<>());
@@ -85,6 +87,14 @@ public record Changes(NavigableMap<String, FileVersion> before, NavigableMap<Str
             }
         }
         return paths().equals(other.paths());
+    }
+
+    /** A copy that has nothing below {@link #REMINDERS}. */
+    public Changes withoutReminders() {
+        var rest = new Changes(new TreeMap<>(before), new TreeMap<>(after));
+        rest.before.keySet().removeIf(path -> path.startsWith(REMINDERS));
+        rest.after.keySet().removeIf(path -> path.startsWith(REMINDERS));
+        return rest;
     }
 
     public void applyTo(Folder folder) throws IOException {

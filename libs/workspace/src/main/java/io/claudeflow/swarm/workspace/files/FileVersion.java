@@ -37,7 +37,7 @@ public record FileVersion(Mode mode, long size, Content content) {
             this.bits = bits;
         }
 
-        static Mode of(int bits) {
+        public static Mode of(int bits) {
             return (bits & 0170000) == LINK.bits ? LINK : (bits & 0100) == 0 ? PLAIN : EXECUTABLE;
         }
 

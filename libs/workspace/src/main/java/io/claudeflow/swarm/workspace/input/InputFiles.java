@@ -2,6 +2,8 @@ package io.claudeflow.swarm.workspace.input;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.workspace.conflict.Conflict;
+import io.claudeflow.swarm.workspace.conflict.Conflicts;
 import io.claudeflow.swarm.workspace.files.FileTimes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.Folder;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,6 +43,7 @@ public final class InputFiles {
     private final Set<Path> outerIgnoreFiles = new TreeSet<>();
     private final Set<String> emptyFolders = new TreeSet<>();
     private final Map<String, Path> links = new TreeMap<>();
+    private Conflicts conflicts = Conflicts.NONE;
     private boolean withholdsTracked;
     private boolean outside;
 
@@ -123,9 +127,20 @@ public final class InputFiles {
         }
     }
 
-    /** The files and the empty folders. */
+    /** Adds the conflicts that a stopped merge has in these files. Throws Invalid. */
+    public void addConflicts(Path directory) throws InterruptedException {
+        var merge = outside ? Optional.<StoppedMerge>empty() : StoppedMerge.in(directory);
+        try {
+            conflicts = merge.isEmpty() ? Conflicts.NONE : merge.get().conflicts(origins::containsKey);
+        } catch (IOException e) {
+            throw new SwarmException(ErrorCode.INVALID, "the conflicts cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** The files, their conflicts and the empty folders. */
     public NavigableMap<String, FileVersion> archive() {
         var archive = new TreeMap<>(files);
+        archive.putAll(conflicts.archive());
         emptyFolders.forEach(folder -> archive.put(folder, FileVersion.of(new byte[0])));
         return archive;
     }
@@ -172,7 +187,11 @@ public final class InputFiles {
                 .filter(link -> !has(link.getValue().toString()))
                 .map(Map.Entry::getKey)
                 .toList();
-        return (missing.isEmpty() ? "" : "; left out: " + some(NAMED, missing))
+        var conflicted = conflicts.files().stream().map(Conflict::path).toList();
+        return (conflicted.isEmpty()
+                ? ""
+                : "; conflicts of the " + conflicts.operation() + ": " + some(NAMED, conflicted))
+                + (missing.isEmpty() ? "" : "; left out: " + some(NAMED, missing))
                 + (leaving.isEmpty() ? "" : "; links whose targets are not among the inputs: " + some(NAMED, leaving))
                 + (outside
                         ? "; a path outside this folder keeps its last name, so apply a patch in it with: git apply -p2"

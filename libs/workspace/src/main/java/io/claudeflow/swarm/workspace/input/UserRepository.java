@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -107,19 +108,25 @@ public record UserRepository(Path folder) {
 
     /** The names of the filters, such as {@code lfs}, through which git reads one of these files. */
     public Set<String> filters(Collection<String> files) throws InterruptedException {
-        var filters = new TreeSet<String>();
-        for (var some : files.stream().gather(Gatherers.windowFixed(MAX_ARGUMENTS)).toList()) {
-            var fields = git(Stream.concat(Stream.of("check-attr", "-z", "filter", "--"), some.stream())
-                    .toArray(String[]::new)).split("\0", -1);
-            for (int value = 2; value < fields.length; value += 3) {
-                filters.add(fields[value]);
-            }
-        }
+        var filters = new TreeSet<>(attribute("filter", files).values());
         filters.removeIf(name -> !name.matches("(?!(unspecified|unset|set)$)[\\w-]+"));
         return filters;
     }
 
-    private List<String> lines(String... arguments) throws InterruptedException {
+    /** What {@code .gitattributes} says about each of these files: a value, or {@code set}, {@code unset} or {@code unspecified}. */
+    Map<String, String> attribute(String name, Collection<String> files) throws InterruptedException {
+        var values = new TreeMap<String, String>();
+        for (var some : files.stream().gather(Gatherers.windowFixed(MAX_ARGUMENTS)).toList()) {
+            var fields = git(Stream.concat(Stream.of("check-attr", "-z", name, "--"), some.stream())
+                    .toArray(String[]::new)).split("\0", -1);
+            for (int value = 2; value < fields.length; value += 3) {
+                values.put(fields[value - 2], fields[value]);
+            }
+        }
+        return values;
+    }
+
+    List<String> lines(String... arguments) throws InterruptedException {
         return git(arguments).lines().toList();
     }
 
@@ -129,13 +136,17 @@ public record UserRepository(Path folder) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private String git(String... arguments) throws InterruptedException {
+    Process start(String... arguments) throws IOException {
+        return new ProcessBuilder(
+                Stream.concat(Stream.of("git", "-c", "core.fsmonitor=false"), Stream.of(arguments)).toList())
+                .directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    String git(String... arguments) throws InterruptedException {
         try {
-            var process = new ProcessBuilder(
-                    Stream.concat(Stream.of("git", "-c", "core.fsmonitor=false"), Stream.of(arguments)).toList())
-                    .directory(folder.toFile())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            var process = start(arguments);
             var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return process.waitFor() == 0 ? output : "";
         } catch (IOException withoutGit) {
