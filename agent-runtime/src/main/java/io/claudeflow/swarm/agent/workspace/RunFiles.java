@@ -319,7 +319,9 @@ public final class RunFiles implements AutoCloseable {
             var _ = key.attempt() > 1 ? upload.complete() : null;
             return;
         }
-        ZipFiles.write(changes.archive(), upload);
+        ZipFiles.write(key.path().startsWith(StepKey.CANDIDATE)
+                ? ReviewText.archive(changes, output.mask())
+                : changes.archive(), upload);
         var stored = upload.complete();
         output.stored(DataPiece.Kind.CHANGES, Objects.requireNonNull(stored.digest()), stored.bytes());
         if (StepKey.makesPatch(key.path())) {

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.workspace.files.Changes;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Reads the changes that the candidates and the parts of a task have stored. Blocks. */
@@ -13,14 +14,26 @@ public record StepChanges(String taskUid, ArchiveClient memory, InputSources sou
     /** Returns the changes by the paths of their steps, in the given order. Throws if a step has stored none. */
     public SequencedMap<String, Changes> of(List<String> paths) throws IOException {
         var found = new LinkedHashMap<String, Changes>();
-        var archives = paths.isEmpty() ? List.<StoredArchive>of() : memory.list(taskUid, "changes=true&outvoted=true");
+        var archives = paths.isEmpty() ? List.<StoredArchive>of() : list();
         for (var path : paths) {
-            var archive = archives.stream()
-                    .filter(one -> one.producer().equals(StoredArchive.step(path)))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException("the changes of " + path + " are not in the shared memory"));
-            found.put(path, Changes.of(sources.stored(archive)));
+            found.put(path, Changes.of(sources.stored(find(archives, path))));
         }
         return found;
+    }
+
+    /** Returns the whole text of a candidate's long patch, if the candidate has stored it. See {@link ReviewText}. */
+    public Optional<String> reviewText(String candidate) throws IOException {
+        return ReviewText.in(sources.stored(find(list(), candidate)));
+    }
+
+    private List<StoredArchive> list() throws IOException {
+        return memory.list(taskUid, "changes=true&outvoted=true");
+    }
+
+    private static StoredArchive find(List<StoredArchive> archives, String path) throws IOException {
+        return archives.stream()
+                .filter(one -> one.producer().equals(StoredArchive.step(path)))
+                .findFirst()
+                .orElseThrow(() -> new IOException("the changes of " + path + " are not in the shared memory"));
     }
 }

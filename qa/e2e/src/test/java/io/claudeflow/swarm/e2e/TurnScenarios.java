@@ -67,6 +67,30 @@ abstract class TurnScenarios {
                 "a model that repeats gets another pattern");
     }
 
+    @Tag("thorough")
+    @Test
+    void aLongPatchIsReviewedInPiecesWithoutItsSecrets() {
+        terminal.ok("printf 'port = 1\\npassword = \"hunter2Xk9fQ7zL\"\\n' > settings.ini");
+        var longPatch = "; seq -f 'line %g of a table' 9000 > table.txt; sed -i 's/port = 1/port = 2/' settings.ini";
+        turns(FIX + longPatch + "; sed -i '8000s/$/ evades/' table.txt", FIX + longPatch);
+        files.provider.reviewer = turn -> turn.prompt().contains("table evades")
+                ? ScriptedProvider.review(true, "Line 8000 evades the check.")
+                : ScriptedProvider.ACCEPTING.apply(turn);
+
+        terminal.ok(CHECK + "--apply")
+                .says("the reviewer objects: Line 8000 evades", "Proven:")
+                .doesNotSay("saw only a part");
+
+        var reviews = files.provider.served.stream()
+                .filter(ScriptedProvider.Turn::isReview)
+                .map(ScriptedProvider.Turn::prompt)
+                .toList();
+        assertEquals(2 * 9_000,
+                reviews.stream().flatMap(String::lines).filter(line -> line.startsWith("+line ")).count());
+        assertTrue(reviews.stream().anyMatch(prompt -> prompt.contains("+port = 2")));
+        assertFalse(reviews.stream().anyMatch(prompt -> prompt.contains("hunter2")));
+    }
+
     @Test
     void aModelThatGivesUpIsPaidOnceAndItsReasonIsPrinted() {
         files.provider.model = _ -> "SAY The database is not running, so I changed nothing.";

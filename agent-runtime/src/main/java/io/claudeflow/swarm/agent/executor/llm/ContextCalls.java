@@ -5,18 +5,21 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Lets the thread of a conversation call the agent, which lives on one Vert.x context. Any thread. */
+/** Lets the threads of a conversation call the agent, which lives on one Vert.x context. Any thread. */
 final class ContextCalls {
     private final Context context;
     private final CompletableFuture<StepOutcome> stopped = new CompletableFuture<>();
-    private volatile CompletableFuture<?> current = CompletableFuture.completedFuture(null);
+    /** The results for which threads are waiting. */
+    private final Set<CompletableFuture<?>> awaited = ConcurrentHashMap.newKeySet();
 
     ContextCalls(Context context) {
         this.context = context;
@@ -25,7 +28,7 @@ final class ContextCalls {
     /** Makes the present and all later calls throw CancellationException. */
     void stop(StepOutcome outcome) {
         stopped.complete(outcome);
-        current.cancel(false);
+        awaited.forEach(result -> result.cancel(false));
     }
 
     /** Runs the action at once if the run is stopped already. */
@@ -46,7 +49,7 @@ final class ContextCalls {
     /** The same for a call that gets a future which completes if the run is stopped meanwhile. */
     <T> T awaitOrAbandon(Function<Future<Void>, Future<T>> call) {
         var result = new CompletableFuture<T>();
-        current = result;
+        awaited.add(result);
         if (stopped.isDone()) {
             throw new CancellationException();
         }
@@ -61,6 +64,8 @@ final class ContextCalls {
             throw e;
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        } finally {
+            awaited.remove(result);
         }
     }
 

@@ -21,7 +21,6 @@ import io.claudeflow.swarm.agent.workspace.ProtectedFileException;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.documents.DocumentReader;
-import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
@@ -29,9 +28,7 @@ import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.kit.time.AwakeTimer;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
-import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.taskjson.conversation.ConversationPart;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
@@ -45,7 +42,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -103,12 +99,8 @@ final class LlmRun implements StepRun {
         Thread.ofVirtual().name("llm-" + request.task() + "-" + request.attempt()).start(() -> {
             var ended = run();
             closeFolders();
-            agent.run(() -> archive(ended)
-                    .onFailure(
-                            cause -> listener
-                                    .output()
-                                    .warn("the conversation can be read only while the hive-mind keeps the task: "
-                                            + cause.getMessage()))
+            agent.run(() -> new ConversationArchive(parts.entries(), step.calls().gateway().step(), request.task(),
+                    files.items(), listener.output()).store(checkpoint, ended)
                     .onComplete(_ -> outcome.complete(ended)));
         });
         return this;
@@ -237,6 +229,11 @@ final class LlmRun implements StepRun {
         conversation.all(Entry.Prompt.class).findFirst().ifPresent(this::began);
         var input = prompt.longInput();
         try {
+            if (files.step().startsWith(StepKey.REVIEW)) {
+                return new StepReview(calls, files, request.parameters(), work.getAnswer()).run(prompt.whole(),
+                        () -> converse(conversation, work, prompt.storable(prompt.whole(), true), null, true,
+                                ConversationLoop.CutPolicy.ASK_AGAIN));
+            }
             return lists.converse(calls, prompt, (cuts, inParts) -> input == null
                     ? converse(conversation, work, prompt.storable(prompt.whole(), false), prompt.attachment(), false,
                             cuts)
@@ -351,24 +348,6 @@ final class LlmRun implements StepRun {
                 agent.run(() -> listener.output().say("after the conversation: " + e.getMessage()));
             }
         }
-    }
-
-    /** Leaves the conversation where it can be read after the task's end. */
-    private Future<?> archive(StepOutcome ended) {
-        var last = checkpoint;
-        var key = step.calls().gateway().step();
-        if (last == null || parts.entries() == null
-                || ended.end() == StepOutcome.End.SUCCEEDED && files.items().isLateRow()) {
-            return Future.succeededFuture();
-        }
-        var json = Json.write(new ConversationPart.Archived(key.taskUid(), request.task(), key.path(), key.attempt(),
-                Instant.now(), last));
-        var type = ended.end() == StepOutcome.End.SUCCEEDED && files.items().isOfExtract()
-                ? TaskData.ITEM_CONVERSATION_TYPE
-                : TaskData.CONVERSATION_TYPE;
-        return parts.entries()
-                .archive(key.taskUid(), ConversationPart.archiveKey(key), type, json)
-                .onSuccess(_ -> listener.output().stored(DataPiece.Kind.CONVERSATION, json));
     }
 
     private StepOutcome ended(StepOutcome.End end, @Nullable String message) {

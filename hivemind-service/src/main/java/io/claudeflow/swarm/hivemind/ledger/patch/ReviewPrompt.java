@@ -5,6 +5,7 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
+import io.claudeflow.swarm.mesh.agent.PatchReview;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.HashMap;
@@ -13,7 +14,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The step in which a model reviews a patch. It has no tools and no files, and does not get the candidate's own account of its work. */
+/**
+ * The step in which a model reviews a patch. It has no tools and no files, and does not get the candidate's own account of its work.
+ * The agent reviews a long patch in pieces, as {@link PatchReview} describes.
+ */
 public final class ReviewPrompt {
     private static final String PROMPT = """
             Review the patch below. Another model has written it for the request below, and it passes the user's check. Decide whether it \
@@ -54,8 +58,8 @@ public final class ReviewPrompt {
         data.put("request", Excerpts.head(request(task), MAX_REQUEST_BYTES));
         var candidate = task.step(StepKey.CANDIDATE + path.substring(StepKey.REVIEW.length()));
         var output = candidate == null ? null : candidate.finalOutput();
-        data.put("patch",
-                output == null ? "" : output.patch() + (isCut(output) ? "\n[Parts of the patch are left out.]" : ""));
+        data.put(PatchReview.PATCH,
+                output == null ? "" : output.patch() + (isCut(output) ? PatchReview.CUT : ""));
         Optional.ofNullable(VoteSteps.baselineOutput(task)).ifPresent(text -> data.put("check before the patch", text));
         var removals = candidate == null ? "" : new Proofs(task).removals(candidate);
         if (!removals.isEmpty()) {
@@ -89,7 +93,17 @@ public final class ReviewPrompt {
     /** Whether the review of that candidate has seen only a part of its patch or of the request. */
     static boolean cutsText(Task task, Step candidate) {
         var output = candidate.finalOutput();
-        return output != null && isCut(output) || HeadAndTail.length(request(task)) > MAX_REQUEST_BYTES;
+        return output != null && isCut(output) && !wasReadInPieces(task, candidate)
+                || HeadAndTail.length(request(task)) > MAX_REQUEST_BYTES;
+    }
+
+    /** Candidates with equal patches share one review. */
+    private static boolean wasReadInPieces(Task task, Step candidate) {
+        return VoteSteps.passed(task)
+                .stream()
+                .filter(other -> Patches.identity(other).equals(Patches.identity(candidate)))
+                .map(other -> VoteSteps.current(task, VoteSteps.pathOf(StepKey.REVIEW, other.path())))
+                .anyMatch(review -> review != null && PatchReview.hasReadWholePatch(review.resultOrEmpty()));
     }
 
     static String request(Task task) {

@@ -174,8 +174,13 @@ final class TestVote {
     }
 
     void review(int candidate, Review.Result result) {
+        review(candidate, result, "{}");
+    }
+
+    /** @param answer the result of the review's step */
+    void review(int candidate, Review.Result result, String answer) {
         ledger.apply(new LedgerCommand.StepFinished(start(StepKey.REVIEW + candidate), "a",
-                LedgerCommand.Ending.SUCCEEDED, 0, "{}", false, 1, "",
+                LedgerCommand.Ending.SUCCEEDED, 0, answer, false, 1, "",
                 new Review(result, "It returns 12\nfor a price of 4.").stored(), null));
     }
 

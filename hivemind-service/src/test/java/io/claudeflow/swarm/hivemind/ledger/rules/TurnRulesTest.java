@@ -15,6 +15,7 @@ import io.claudeflow.swarm.hivemind.ledger.patch.ReviewPrompt;
 import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
 import io.claudeflow.swarm.hivemind.ledger.patch.TurnReports;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
+import io.claudeflow.swarm.mesh.agent.PatchReview;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
@@ -72,6 +73,22 @@ class TurnRulesTest {
         assertEquals(Map.of("request", "fix the total", "check before the patch", "output of check/baseline", "patch",
                 "diff --git a/cart.py b/cart.py\n+12\n"), spec.parameters());
         assertTrue(spec.onlyConverses("") && spec.llm().tools().isEmpty() && !spec.workspace().hasFiles());
+    }
+
+    @Test
+    void aLongPatchHasAWarningUnlessTheReviewHasReadAllItsPieces() {
+        var cut = failing("strong");
+        cut.round(0, 40_000, true);
+        assertTrue(
+                String.valueOf(ReviewPrompt.specAt(cut.task(), "review/0").parameters().get("patch"))
+                        .endsWith(PatchReview.CUT));
+        cut.review(0, Review.Result.ACCEPTED);
+        var whole = failing("strong");
+        whole.round(0, 40_000, true);
+        whole.review(0, Review.Result.ACCEPTED, "{\"wholePatch\":true,\"objects\":false}");
+
+        assertTrue(cut.warnings().contains("the reviewer saw only a part of the patch"), cut.warnings());
+        assertEquals("", whole.warnings());
     }
 
     @Test

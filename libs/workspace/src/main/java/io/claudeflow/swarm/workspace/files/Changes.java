@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Files before and after a change. A new file has no version before, and a deleted one has none after. As an archive, which is a stored format,
- * the old versions are below {@code a/} and the new ones below {@code b/}.
+ * the old versions are below {@code a/} and the new ones below {@code b/}. Readers of the changes ignore all other entries.
  */
 public record Changes(NavigableMap<String, FileVersion> before, NavigableMap<String, FileVersion> after) {
     /** In the upload of {@code spec.continues}: the name of the conversation beside the changes. */

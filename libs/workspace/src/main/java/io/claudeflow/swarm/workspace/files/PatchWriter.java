@@ -23,6 +23,7 @@ public final class PatchWriter {
     private final OutputStream out;
     private final String prefix;
     private final Consumer<String> beginsFile;
+    private boolean omitsBinaryContent;
 
     /** @param prefix comes before all paths */
     public PatchWriter(OutputStream out, String prefix) {
@@ -34,6 +35,12 @@ public final class PatchWriter {
         this.beginsFile = beginsFile;
         this.out = out;
         this.prefix = prefix;
+    }
+
+    /** Makes the patch one for readers. It only names a binary file, as {@code git diff} does without {@code --binary}. */
+    public PatchWriter withoutBinaryContent() {
+        omitsBinaryContent = true;
+        return this;
     }
 
     public void write(Changes changes) throws IOException {
@@ -88,9 +95,7 @@ public final class PatchWriter {
         }
         line("index " + oldId + ".." + newId + (sameMode ? " " + mode(now) : ""));
         if (isBinary(old) || isBinary(now)) {
-            line("GIT binary patch");
-            literal(now);
-            literal(old);
+            binary(old, now);
         } else if (old.size() + now.size() > 0) {
             line("--- " + (before == null ? "/dev/null" : nameBeforeHunks("a/", from)));
             line("+++ " + (after == null ? "/dev/null" : nameBeforeHunks("b/", to)));
@@ -105,6 +110,16 @@ public final class PatchWriter {
     private void hunks(RawText old, RawText now) throws IOException {
         try (var formatter = new DiffFormatter(out)) {
             formatter.format(new HistogramDiff().diff(RawTextComparator.DEFAULT, old, now), old, now);
+        }
+    }
+
+    private void binary(FileVersion old, FileVersion now) throws IOException {
+        if (omitsBinaryContent) {
+            line("Binary or very large files differ: " + old.size() + " bytes before, and " + now.size() + " after");
+        } else {
+            line("GIT binary patch");
+            literal(now);
+            literal(old);
         }
     }
 
