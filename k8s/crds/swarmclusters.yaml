@@ -1556,6 +1556,12 @@ spec:
                     maxLength: 32
                     pattern: ^([0-9]{1,9}(ms|s|m|h|d)){1,5}$
                     type: string
+                  growingBudget:
+                    description: While budget.cost or budget.tokens is this number,
+                      each part of a divided failure adds a third to that limit. swarm
+                      fix sets it to its default budget.
+                    minimum: 1.0
+                    type: integer
                   inTurn:
                     description: 'In a task with inputs: whether the candidates take
                       turns, the cheapest model first, until one has a good patch.

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.scheduler;
 
 import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
+import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,11 +39,19 @@ public record AgentRequirements(@Nullable String type, Set<String> capabilities,
 
     /** The requirements of a step with that spec. */
     public static AgentRequirements of(TaskSpec spec, boolean gathers) {
-        var matching = spec.matching();
+        return of(spec.matching(), gathers, spec.onlyConverses(""));
+    }
+
+    /** The requirements of the step with that path in a task with that spec. */
+    static AgentRequirements ofStep(TaskSpec spec, String path) {
+        return of(spec.at(path).matching(), spec.workflow().gathers(path), spec.onlyConverses(path));
+    }
+
+    private static AgentRequirements of(Matching matching, boolean gathers, boolean conversation) {
         var preferred = new HashSet<>(matching.specialization());
         preferred.addAll(matching.capabilities());
         return new AgentRequirements(matching.agentType(), Set.copyOf(matching.capabilities()), matching.selector(),
-                preferred, gathers, Set.of(), spec.onlyConverses(""));
+                preferred, gathers, Set.of(), conversation);
     }
 
     /** The same requirements, restricted to one agent or team. */

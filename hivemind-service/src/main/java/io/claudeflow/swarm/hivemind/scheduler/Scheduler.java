@@ -99,14 +99,12 @@ public final class Scheduler {
 
     /** Adds a waiting step; its key names the coming attempt. */
     public void add(Task task, Step step) {
-        add(task, step, AgentRequirements.of(task.spec().at(step.path()), task.spec().workflow().gathers(step.path())));
+        add(task, step, AgentRequirements.ofStep(task.spec(), step.path()));
     }
 
     /** Adds a waiting step for that agent or team only. */
     public void add(Task task, Step step, String only) {
-        add(task, step,
-                AgentRequirements.of(task.spec().at(step.path()), task.spec().workflow().gathers(step.path()))
-                        .by(only));
+        add(task, step, AgentRequirements.ofStep(task.spec(), step.path()).by(only));
     }
 
     private void add(Task task, Step step, AgentRequirements requirements) {

@@ -49,6 +49,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     public static final String IN_TURN = "inTurn";
     public static final String PATCH_REVIEW = "patchReview";
     public static final String PARTS = "parts";
+    public static final String GROWING_BUDGET = "growingBudget";
     /** The highest value of {@link #PARTS}. */
     public static final int MAX_PARTS = 64;
     private static final String COMPARE_FIELD = "compareField";
@@ -77,7 +78,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
     private static final List<String> FURTHER = List.of("threshold", "voters.types", "voters.selector.",
             "weights.types.",
             "veto.selector.", "candidates", "check.task", "ballot.task", JUDGE, BASELINE, REPAIRS, REQUIRE_PROOF,
-            STOP_IF_PASSING, STOP_IF_MISSING, IN_TURN, PATCH_REVIEW, PARTS, COMPARE_FIELD);
+            STOP_IF_PASSING, STOP_IF_MISSING, IN_TURN, PATCH_REVIEW, PARTS, GROWING_BUDGET, COMPARE_FIELD);
 
     /**
      * The field with the edition of the rules; absent: the first. In the second edition, a round without a result waits for lost
@@ -160,6 +161,9 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         if (all.fields().containsKey(PARTS)) {
             var _ = reader.number(PARTS, 1, MAX_PARTS);
         }
+        if (all.fields().containsKey(GROWING_BUDGET)) {
+            var _ = reader.number(GROWING_BUDGET, 1, Integer.MAX_VALUE);
+        }
         Electorate.check(reader);
         all.fields().keySet().stream().filter(field -> !known(field)).forEach(reader::unknown);
         reader.finish();
@@ -173,7 +177,7 @@ public record VotingRules(DecisionSettings settings, Mode mode, @Nullable BigDec
         fields.remove(CHECK_RULES);
         fields.remove(PROOF);
         fields.remove(GROUPS);
-        fields.keySet().removeAll(List.of(REPAIRS, LOGGED + REPAIRS, TaskScripts.RETRY_REPAIRS, PARTS));
+        fields.keySet().removeAll(List.of(REPAIRS, LOGGED + REPAIRS, TaskScripts.RETRY_REPAIRS, PARTS, GROWING_BUDGET));
         List.of(JUDGE, BASELINE, REQUIRE_PROOF, STOP_IF_PASSING, STOP_IF_MISSING, IN_TURN, PATCH_REVIEW, COMPARE_FIELD)
                 .forEach(field -> Optional.ofNullable(fields.remove(field))
                         .ifPresent(value -> fields.put(LOGGED + field, value)));

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.hivemind.leader.llm;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
+import io.claudeflow.swarm.hivemind.ledger.patch.GrowingBudget;
 import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -110,7 +111,7 @@ final class Budgets {
     /** A submitted task has a copy of its owner's limit, which may have been raised since. */
     private <T> Optional<T> limit(Task task, Function<LlmSettings, @Nullable T> field) {
         var owner = view.task(Account.of(task.uid()));
-        var raised = owner == null ? null : field.apply(owner.spec().llm());
+        var raised = owner == null ? null : field.apply(GrowingBudget.of(owner));
         return Optional.ofNullable(raised == null ? field.apply(task.spec().llm()) : raised);
     }
 

@@ -20,7 +20,7 @@ public final class PatchSettings {
     private static final List<String> ALLOWED = List.of(CANDIDATES, "check.task", VotingRules.JUDGE,
             VotingRules.BASELINE, VotingRules.REPAIRS, VotingRules.REQUIRE_PROOF, VotingRules.STOP_IF_PASSING,
             VotingRules.STOP_IF_MISSING, VotingRules.IN_TURN, VotingRules.PATCH_REVIEW, VotingRules.PARTS,
-            "compareField", "deadline");
+            VotingRules.GROWING_BUDGET, "compareField", "deadline");
 
     private PatchSettings() {}
 

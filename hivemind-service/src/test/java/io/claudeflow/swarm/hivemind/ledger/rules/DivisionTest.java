@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.patch.Division;
+import io.claudeflow.swarm.hivemind.ledger.patch.GrowingBudget;
 import io.claudeflow.swarm.hivemind.ledger.patch.Review;
 import io.claudeflow.swarm.hivemind.ledger.patch.ReviewPrompt;
 import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
@@ -13,11 +14,15 @@ import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
+import io.claudeflow.swarm.mesh.llm.TaskBudget;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DivisionTest {
     private static final StepOutput.Tests NOTHING = StepOutput.Tests.UNKNOWN;
@@ -116,6 +121,19 @@ class DivisionTest {
         assertEquals(List.of("part/2"), Division.unusedPatches(vote.task()));
         vote.round(1, 20, false);
         assertEquals(TaskPhase.FAILED, vote.task().phase());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 6", "5, 5"})
+    void onlyTheDefaultBudgetGrowsWithTheParts(BigDecimal given, int expected) {
+        var vote = inTurn(Map.of("growingBudget", "3"));
+        vote.cancel();
+        vote.retry(new TaskBudget(7L, null, given));
+        assertEquals(given, GrowingBudget.of(vote.task()).cost());
+
+        vote.wideBaseline(6).coordinator(THREE_PARTS);
+
+        assertEquals(new TaskBudget(7L, null, BigDecimal.valueOf(expected)), GrowingBudget.of(vote.task()).budget());
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workspace;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
+import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.voting.VotingRules;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,11 @@ final class TestVote {
 
     void retry(Map<String, String> corrections) {
         ledger.apply(Fixtures.rerun("t", 2, false, Map.of(), List.of(), null, corrections, true));
+        elect();
+    }
+
+    void retry(TaskBudget budget) {
+        ledger.apply(Fixtures.rerun("t", 2, false, Map.of(), List.of(), budget, Map.of(), true));
         elect();
     }
 

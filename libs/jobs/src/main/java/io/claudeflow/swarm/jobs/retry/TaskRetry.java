@@ -20,6 +20,7 @@ import io.claudeflow.swarm.taskjson.SpecScripts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,9 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
         if (manifest != null || !corrections.isEmpty() || !items.isEmpty()) {
             Templates.refuse(task);
         }
+        var growing = task.json().at("/spec/consensus/growingBudget");
+        Usage.require(!growing.isNumber() || Stream.of("cost", "tokens").noneMatch(limit -> budget.path(limit).asDouble() == growing.asDouble()),
+                growing + " is the job's default budget, which grows with its parts; for a fixed limit, name another amount");
         var ended = awaitCancellation(api, task);
         Usage.require(TaskEnd.of(ended).isPresent(), "swarmtask/" + task.name()
                 + (isCancelled(ended) ? " is still being cancelled; retry it when it has ended" : " has not ended"));

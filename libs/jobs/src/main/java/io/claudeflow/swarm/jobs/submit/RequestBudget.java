@@ -7,6 +7,7 @@ import io.claudeflow.swarm.mesh.llm.Costs;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.util.ArrayList;
 import java.util.Locale;
+import java.util.OptionalInt;
 
 /**
  * Chooses the limits of a task that is always budgeted from its options, its defaults and the prices of its models. Pure.
@@ -39,6 +40,19 @@ record RequestBudget(TaskRequest request, long defaultTokens) {
                 given.tokens() == null && (cost == null || !limitsSpending) ? (Long) defaultTokens : given.tokens(),
                 null,
                 cost);
+    }
+
+    /** The limit of that budget which is a default, and which therefore grows with the parts of a divided failure. */
+    static OptionalInt growing(TaskRequest request, TaskBudget budget) {
+        var given = request.model();
+        if (!request.vote().inTurn()) {
+            return OptionalInt.empty();
+        } else if (given.maxCost() == null && budget.cost() != null) {
+            return OptionalInt.of(budget.cost().intValueExact());
+        }
+        return given.tokens() == null && budget.tokens() != null
+                ? OptionalInt.of(Math.toIntExact(budget.tokens()))
+                : OptionalInt.empty();
     }
 
     private static String fix(ModelPrices prices) {

@@ -203,6 +203,8 @@ public record TaskRequest(@Nullable String script, @Nullable String from, @Nulla
         if (alwaysBudgeted) {
             // The budget comes last, because a running task is recognised by a hash of its spec's text.
             fields.withObjectProperty("budget").put("tokens", budget.tokens()).put("cost", budget.cost()).removeNulls();
+            RequestBudget.growing(this, budget)
+                    .ifPresent(limit -> fields.withObjectProperty("consensus").put("growingBudget", limit));
         }
         return fields;
     }

@@ -154,9 +154,13 @@ public record TaskSpec(String executor, String script, Map<String, String> param
                 .equals(subtask == null || subtask.executor() == null ? executor : subtask.executor());
     }
 
-    /** Whether that step is a conversation without a shell, which uses its agent only to wait. */
+    /**
+     * Whether that step is a conversation without a shell, which uses its agent only to wait. A part of a divided failure counts as one too, because
+     * the parts must run side by side even in a swarm with few agents, and mostly wait for their model.
+     */
     public boolean onlyConverses(String path) {
-        return prompts(path) && (StepKey.isQuestion(path) || !llm.tools().contains(LlmSettings.SHELL));
+        return prompts(path) && (StepKey.isQuestion(path) || path.startsWith(StepKey.PART)
+                || !llm.tools().contains(LlmSettings.SHELL));
     }
 
     /** Whether one of its steps has the executor llm. */

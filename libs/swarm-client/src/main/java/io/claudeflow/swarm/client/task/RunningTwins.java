@@ -51,6 +51,10 @@ public final class RunningTwins {
                 .substring(0, LABEL_CHARS);
         // A job of release 0.5.0 does the same work without an expiry.
         ObjectNode work = spec.<ObjectNode>deepCopy().without("ttlSecondsAfterFinished");
+        if (work.path("consensus") instanceof ObjectNode consensus) {
+            // It only repeats the budget.
+            consensus.remove("growingBudget");
+        }
         var released = Sha256.hex(work.toString());
         // Only a terminal sets this field, and a script has to go on with a job that has begun there.
         if (work.path("consensus") instanceof ObjectNode consensus) {

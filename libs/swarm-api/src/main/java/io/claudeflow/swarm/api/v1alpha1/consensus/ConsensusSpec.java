@@ -87,7 +87,9 @@ public record ConsensusSpec(
         @JsonPropertyDescription("For a prompt whose candidates take turns: whether the task's last model reviews each patch that has passed. Default true.") //
         @Nullable Boolean patchReview,
         @JsonPropertyDescription("For a prompt whose candidates take turns: the most parts into which a failure of the check in many files is divided. The parts work side by side, and their patches are merged. 1 turns this off. Default 8.") //
-        @Min(1) @Max(64) @Nullable Integer parts) {
+        @Min(1) @Max(64) @Nullable Integer parts,
+        @JsonPropertyDescription("While budget.cost or budget.tokens is this number, each part of a divided failure adds a third to that limit. swarm fix sets it to its default budget.") //
+        @Min(1) @Nullable Integer growingBudget) {
 
     /** How ballots are counted. */
     public enum Mode {
