@@ -3,16 +3,14 @@
 import { html, nothing } from './lib/lit-html.js';
 import { diffBlock, patchOf, patchView } from './changes.js';
 import { conversationOf } from './conversation.js';
+import { parts } from './parts.js';
 import { withQuery } from './place.js';
 import { lastLines } from './steps.js';
-import { act, badge, block, card, grouped, onSubmit, verdict } from './widgets.js';
+import { act, badge, block, card, counted, grouped, onSubmit, sentenceEnd, verdict } from './widgets.js';
 
 const NAMED_FILES = 3;
 /** @type {Record<string, string>} */
 const REVIEW_TONES = { 'in review': 'busy', accepted: 'good', objection: 'bad' };
-
-/** @param {string} text */
-const sentenceEnd = text => /[.!?…]$/.test(text) ? text : `${text}.`;
 
 /** @param {Proof} [proof] */
 function toneOfProof(proof) {
@@ -22,7 +20,7 @@ function toneOfProof(proof) {
 
 /** @param {string} path @param {Place} place @param {Task} task @param {string} version */
 export function candidates(path, place, task, version) {
-  const { winner = task.resource?.status?.decision?.winner, reason, baseline, proofOutput, inTurn } = task.status.vote ?? {};
+  const { winner = task.resource?.status?.decision?.winner, reason, baseline, proofOutput, inTurn, findings = 0, filesWithFindings = 0 } = task.status.vote ?? {};
   const proof = task.status.proof ?? task.resource?.status?.proof;
   const changed = task.status.data?.some(total => total.kind === 'changes');
   const ordered = inTurn ? task.candidates : task.candidates.toSorted((a, b) => Number(b.name === winner) - Number(a.name === winner));
@@ -32,8 +30,9 @@ export function candidates(path, place, task, version) {
       <tr>
         <td><a href=${withQuery({ candidate: open ? '' : one.name })} aria-expanded=${String(open)}>${one.name}</a>
           ${one.name === winner ? html`<span class="badge good">Winner</span>` : nothing}
-          ${one.turn.model ? html`<div class="muted">${one.turn.model}</div>` : nothing}</td>
+          <div class="muted">${one.turn.merge ? 'the merged parts' : one.turn.model}</div></td>
         <td>${badge(one.check || one.phase)}
+          ${one.turn.findings ? html`<span class="muted">${counted(one.turn.findings, 'finding')}</span>` : nothing}
           ${one.proof ? html`<span class="badge ${one.proof === 'proven' ? 'good' : 'warn'}" title=${one.proofMessage}>${one.proof}</span>` : nothing}
           ${one.turn.review ? html`<span class="badge ${REVIEW_TONES[one.turn.review] ?? 'warn'}">${one.turn.review}</span>` : nothing}
           ${one.failedRounds.length ? html`<span class="muted">round ${one.failedRounds.length + 1}</span>` : nothing}</td>
@@ -43,19 +42,21 @@ export function candidates(path, place, task, version) {
       ${one.turn.whyNot ? html`<tr><td colspan="4" class="why-not">It did not count, because ${sentenceEnd(one.turn.whyNot)}</td></tr>` : nothing}
       ${open ? html`<tr><td colspan="4" class="unfolded">${details(path, task, one, version)}</td></tr>` : nothing}`;
   });
-  const won = `${winner} has won${reason ? `, because ${reason}` : ''}.`;
+  const won = `${winner}${winner === task.status.division?.merge ? ' (the merged parts)' : ''} has won${reason ? `, because ${reason}` : ''}.`;
+  const found = filesWithFindings > 1 ? `: ${counted(findings, 'finding')} in ${counted(filesWithFindings, 'file')}` : '';
   return html`
     ${winner ? verdict(toneOfProof(proof), proof?.message ?? won, html`
       ${proof ? html`<p>${won}</p>` : nothing}
       ${proof?.expectations ? html`<p>It changes these lines of existing tests:</p>${diffBlock(proof.expectations.trimEnd(), 'Changed expectations')}` : nothing}
       ${!changed && task.status.result ? html`<p>It says: ${task.status.result}</p>` : nothing}
       ${changed ? html`<p>To get its patch: <code>swarm task diff ${place.name} | git apply</code></p>` : nothing}`) : nothing}
+    ${parts(path, place, task, version)}
     ${rows.length || baseline ? card(inTurn ? 'Candidates, in turn' : 'Candidates', html`
-      <table class="candidates">
+      <table class="candidates" ?hidden=${!rows.length}>
         <thead><tr>${['Candidate', 'Check', 'Changed files', 'Tokens'].map(column => html`<th scope="col">${column}</th>`)}</tr></thead>
         <tbody>${rows}</tbody>
       </table>
-      ${baseline ? html`<details class="baseline"><summary>The check before any change</summary>${block(baseline, 'Baseline')}</details>` : nothing}
+      ${baseline ? html`<details class="baseline"><summary>The check before any change${found}</summary>${block(baseline, 'Baseline')}</details>` : nothing}
       ${proofOutput ? html`<details class="baseline"><summary>The check with the winner's tests, and without its fix</summary>${block(proofOutput, 'Proof')}</details>` : nothing}`) : nothing}`;
 }
 
@@ -83,8 +84,8 @@ const details = (path, task, one, version) => html`
   ${one.patchBytes ? html`<h3>Patch</h3>${patchView(patch(path, task, one))}` : nothing}
   ${one.check ? html`<h3>Output of its check</h3>${lastLines(path, one.name.replace('candidate', 'check'), version)}` : nothing}
   ${one.turn.review ? html`<h3>Review <small>${one.turn.reviewer}</small></h3>${conversationOf(path, one.name.replace('candidate', 'review'), version)}` : nothing}
-  <h3>${one.turns ? 'Conversation' : 'Output'} <small>${one.agent}</small></h3>
-  ${one.turns ? conversationOf(path, one.name, version) : lastLines(path, one.name, version)}`;
+  ${one.turn.merge ? nothing : html`<h3>${one.turns ? 'Conversation' : 'Output'} <small>${one.agent}</small></h3>
+    ${one.turns ? conversationOf(path, one.name, version) : lastLines(path, one.name, version)}`}`;
 
 /** @param {string} path @param {Task} task @param {Spec} spec */
 export function correction(path, { status: { phase, vote } }, spec) {

@@ -57,7 +57,7 @@ export function taskScreen(state, place) {
       ${conversations(task)}
       ${decidedApprovals(task)}
       ${attempts.length ? html`<details class="card" ?open=${!task.candidates.length && !tabular}><summary>Attempts</summary>${attemptLanes(attempts)}</details>` : nothing}
-      ${!task.conversations.length && !task.candidates.length && task.status.attempts && !tabular && !place.query.has('step') ? output(path, '', version) : nothing}
+      ${!task.conversations.length && !task.candidates.length && !task.status.division && task.status.attempts && !tabular && !place.query.has('step') ? output(path, '', version) : nothing}
       <div class="columns even">
         ${result && !tabular ? card('Result', block(result, 'Result')) : nothing}
         ${itemWork ? card((itemWork.executor ?? spec.executor) === 'llm' ? 'Prompt' : 'Script', block(itemWork.task, 'Work for each item')) : nothing}

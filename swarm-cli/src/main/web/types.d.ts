@@ -56,7 +56,8 @@ export interface Task {
     name?: string; phase?: string; message?: string; exitCode?: number; result?: string; attempts?: number; duration?: string;
     submittedAt?: string; startedAt?: string; assignedAgents?: string[]; schedule?: { nextRunAt?: string; lastRunAt?: string; lastRun?: string };
     repositories?: { total?: number };
-    reason?: string; generation?: number; vote?: { winner?: string; reason?: string; baseline?: string; proofOutput?: string; inTurn?: boolean }; proof?: Proof;
+    reason?: string; generation?: number; proof?: Proof; division?: { coordinator: string; merge?: string; budget?: DivisionBudget };
+    vote?: { winner?: string; reason?: string; baseline?: string; proofOutput?: string; inTurn?: boolean; findings?: number; filesWithFindings?: number };
     traceId?: string; finishedAt?: string; warnings?: string[];
     usage?: Usage; data?: { kind: string; pieces: number; bytes: number }[];
     approvals?: { id: string; tool: string; arguments: string }[]; decidedApprovals?: DecidedApproval[];
@@ -64,6 +65,7 @@ export interface Task {
   };
   conversations: { title: string; lines: Line[] }[];
   candidates: Candidate[];
+  parts: Part[];
 }
 
 export interface Line { kind: 'MESSAGE' | 'ANSWER' | 'CALL' | 'OUTPUT' | 'NOTES'; speaker: string; text: string }
@@ -71,7 +73,14 @@ export interface Line { kind: 'MESSAGE' | 'ANSWER' | 'CALL' | 'OUTPUT' | 'NOTES'
 export interface Candidate {
   name: string; agent: string; phase: string; check: string; message: string; patchBytes: number; turns: number; tokens: number; lastCommand: string;
   failedRounds: string[]; proof: string; proofMessage: string;
-  turn: { model: string; answer: string; whyNot: string; review: string; reviewer: string };
+  turn: { model: string; answer: string; whyNot: string; review: string; reviewer: string; findings: number; merge: boolean };
+}
+
+export interface DivisionBudget { tokens?: number; cost?: number; currency?: string; grown: boolean }
+
+export interface Part {
+  name: string; files: string[]; findings: number; instruction: string; phase: string; state: string; agent: string; model: string;
+  patchBytes: number; leftOut: string; turns: number; lastCommand: string; tokens: number; cost: string;
 }
 
 export interface Proof { proven: boolean; message: string; review?: string; expectations?: string }

@@ -8,7 +8,7 @@ import { card, grouped, table, verdict, whenLoaded } from './widgets.js';
 const COLUMNS = ['Calls', 'Input tokens', 'Of them cached', 'Output tokens', 'Cost'];
 
 /** Only dollars get a sign. @param {Usage} usage */
-function costText({ cost, costBasis = {} }) {
+export function costText({ cost, costBasis = {} }) {
   if (cost === undefined) {
     return undefined;
   }

@@ -123,3 +123,6 @@ export const onSubmit = send => async (/** @type {SubmitEvent} */ event) => {
   await send(/** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form, event.submitter))));
   form.ariaBusy = null;
 };
+
+/** @param {string} text */
+export const sentenceEnd = text => /[.!?…]$/.test(text) ? text : `${text}.`;

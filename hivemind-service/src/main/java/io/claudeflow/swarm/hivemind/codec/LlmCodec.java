@@ -56,6 +56,7 @@ final class LlmCodec {
                 .setPeriod(account.period())
                 .addAllDecided(account.decided().stream().map(LlmCodec::write).toList())
                 .addAllModels(account.models().stream().map(LlmCodec::write).toList())
+                .addAllParts(account.parts().stream().map(LlmCodec::write).toList())
                 .build();
     }
 
@@ -63,7 +64,8 @@ final class LlmCodec {
         return new Account(record.getId(),
                 new TokenUsage(record.getCalls(), record.getInput(), record.getCached(), record.getOutput()),
                 record.getPeriod(), record.getModelsList().stream().map(LlmCodec::model).toList(),
-                record.getDecidedList().stream().map(LlmCodec::read).toList());
+                record.getDecidedList().stream().map(LlmCodec::read).toList(),
+                record.getPartsList().stream().map(LlmCodec::read).toList());
     }
 
     private static DecidedApprovalRecord write(DecidedApproval one) {
@@ -136,12 +138,14 @@ final class LlmCodec {
         return CountUsageRecord.newBuilder()
                 .setId(count.id())
                 .setUsage(write(new Account(count.taskUid(), count.usage(), count.period(), count.models())))
+                .setPart(count.part())
                 .build();
     }
 
     static LedgerCommand read(CountUsageRecord record) {
         var used = read(record.getUsage());
-        return new LedgerCommand.CountUsage(record.getId(), used.id(), used.usage(), used.period(), used.models());
+        return new LedgerCommand.CountUsage(record.getId(), used.id(), used.usage(), used.period(), used.models(),
+                record.getPart());
     }
 
     static PauseStepRecord write(LedgerCommand.PauseStep pause) {

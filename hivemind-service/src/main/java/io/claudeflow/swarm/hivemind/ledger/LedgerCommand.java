@@ -265,9 +265,17 @@ public sealed interface LedgerCommand {
     /** Writes a register if its version is the expected one. Result: Registered, or Refused. */
     record WriteRegister(String name, long expected, String value) implements LedgerCommand {}
 
-    /** Adds a call of a language model to the accounts of its task and of the swarm, whose count begins again in a later period. */
-    record CountUsage(long id, String taskUid, TokenUsage usage, long period,
-            List<ModelUsage> models) implements LedgerCommand {}
+    /**
+     * Adds a call of a language model to the accounts of its task and of the swarm, whose count begins again in a later period.
+     *
+     * @param part the path of the part of a divided fix that has made the call; empty: another step has made it
+     */
+    record CountUsage(long id, String taskUid, TokenUsage usage, long period, List<ModelUsage> models,
+            String part) implements LedgerCommand {
+        public CountUsage(long id, String taskUid, TokenUsage usage, long period, List<ModelUsage> models) {
+            this(id, taskUid, usage, period, models, "");
+        }
+    }
 
     /** The step waits for a person's approval of a call or, if there are any, for the awaited tasks. Result: Verdict. */
     record PauseStep(StepKey step, String agentUid, LlmState.Approval call,

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.port;
 
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand.ActOnDecision.Act;
+import io.claudeflow.swarm.hivemind.ledger.patch.DivisionSummary;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.voting.Decision;
@@ -65,7 +66,7 @@ public interface DecisionRequests {
      * @param left until its deadline; null: it has none
      */
     record Seen(Decision decision, @Nullable Duration left, List<VoteSummary.Candidate> candidates,
-            @Nullable String baseline) {}
+            @Nullable String baseline, @Nullable DivisionSummary division) {}
 
     /**
      * A vote.

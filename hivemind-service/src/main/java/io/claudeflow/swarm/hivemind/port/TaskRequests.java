@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.port;
 
+import io.claudeflow.swarm.hivemind.ledger.patch.DivisionSummary;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -165,7 +166,7 @@ public interface TaskRequests {
      * @param resultCut whether its result lacks a part of the results of its subtasks
      */
     record Seen(TaskState state, int priority, int retriesLeft, String traceparent, String submitter,
-            @Nullable VoteSummary vote, String submittedBy, boolean resultCut) {}
+            @Nullable VoteSummary vote, String submittedBy, boolean resultCut, @Nullable DivisionSummary division) {}
 
     /**
      * A task that is in the ledger.

@@ -21,6 +21,7 @@ import io.claudeflow.swarm.jobs.input.EarlierUploads;
 import io.claudeflow.swarm.jobs.input.Uploader;
 import io.claudeflow.swarm.jobs.models.ModelSetting;
 import io.claudeflow.swarm.jobs.patch.Candidate;
+import io.claudeflow.swarm.jobs.patch.Part;
 import io.claudeflow.swarm.jobs.patch.TaskChanges;
 import io.claudeflow.swarm.jobs.retry.TaskRetry;
 import io.claudeflow.swarm.jobs.submit.FollowUp;
@@ -58,7 +59,7 @@ final class TaskEndpoints {
      * @param conversations without those of items and candidates, which the page reads when they are unfolded
      */
     private record Details(String uid, JsonNode status, @Nullable JsonNode resource,
-            List<Conversation> conversations, List<Candidate> candidates) {}
+            List<Conversation> conversations, List<Candidate> candidates, List<Part> parts) {}
 
     /** @param files the first of the {@code fileCount} changed files */
     private record Patch(String text, long bytes, List<String> files, int fileCount) {}
@@ -166,13 +167,14 @@ final class TaskEndpoints {
                             .filter(one -> !state.task().has("uid") || one.id().endsWith("#"))
                             .map(TaskEndpoints::conversation)
                             .toList(),
-                    Candidate.all(state));
+                    Candidate.all(state), Part.all(state));
         } catch (SwarmException e) {
             if (resource == null) {
                 throw e;
             }
             // Kubernetes still has the last status while the hive-mind or the memory is away.
-            return new Details(named.uid(), resource.withObjectProperty("status"), resource, List.of(), List.of());
+            return new Details(named.uid(), resource.withObjectProperty("status"), resource, List.of(), List.of(),
+                    List.of());
         }
     }
 

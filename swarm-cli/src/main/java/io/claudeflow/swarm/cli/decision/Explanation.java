@@ -2,6 +2,8 @@ package io.claudeflow.swarm.cli.decision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.jobs.patch.Candidate;
+import io.claudeflow.swarm.jobs.patch.Part;
 import io.claudeflow.swarm.jobs.patch.VerdictLines;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
 import java.math.BigDecimal;
@@ -74,8 +76,9 @@ public final class Explanation {
         var rules = decision.path("consensus");
         var lines = new ArrayList<String>();
         decision.path("baseline").asText().lines().limit(1).forEach(lines::add);
+        decision.at("/division/parts").forEach(part -> lines.addAll(Part.of(part).lines()));
         for (var candidate : decision.path("candidates")) {
-            lines.add(candidate(candidate));
+            lines.add(candidate(candidate, decision));
             if (candidate.has("proof")) {
                 lines.add("  " + candidate.at("/proof/message").asText());
                 if (candidate.at("/proof/review").asText().equals(Proof.ACCEPTED)) {
@@ -99,7 +102,7 @@ public final class Explanation {
             if (tally.path("cast").asInt() > 0) {
                 lines.add("The most votes win, and the choice in a tie is arbitrary: " + votes(decision) + ".");
             }
-            lines.add("So " + chosen + " is chosen" + whyChosen(decision, chosen) + ".");
+            lines.add("So " + Candidate.title(chosen, decision) + " is chosen" + whyChosen(decision, chosen) + ".");
             return lines.stream().map(Phrases::printable).toList();
         }
         lines.add("%s of %s voters voted, %s of them abstained, %s were lost.".formatted(tally.path("cast").asText(),
@@ -143,10 +146,11 @@ public final class Explanation {
                         : ", because no different patch has passed";
     }
 
-    private static String candidate(JsonNode candidate) {
+    private static String candidate(JsonNode candidate, JsonNode decision) {
         long bytes = candidate.path("patchBytes").asLong();
-        return candidate.path("name").asText()
-                + (candidate.has("model") ? " (" + candidate.path("model").asText() + ")" : "") + " on "
+        var name = candidate.path("name").asText();
+        boolean hasModel = candidate.has("model") && !Candidate.isMerge(name, decision);
+        return Candidate.title(name, decision) + (hasModel ? " (" + candidate.path("model").asText() + ")" : "") + " on "
                 + candidate.path("agent").asText("no agent")
                 + (candidate.has("failedRounds") ? ", round " + (candidate.path("failedRounds").size() + 1) : "") + ": "
                 + (bytes == 0 ? "no patch" : "a patch of " + bytes + " bytes")
@@ -154,6 +158,9 @@ public final class Explanation {
                         ? " that changes tests in " + candidate.path("changedTest").asText()
                         : "")
                 + (candidate.has("check") ? ", check " + candidate.path("check").asText() : "")
+                + (candidate.path("findings").asInt() > 0
+                        ? " with " + Phrases.counted(candidate.path("findings").asInt(), "finding")
+                        : "")
                 + (candidate.has("message") ? " (" + candidate.path("message").asText() + ")" : "");
     }
 

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.graph.Graph;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.jobs.patch.Candidate;
+import io.claudeflow.swarm.jobs.patch.Part;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,13 +35,19 @@ final class TaskGraph {
         return new Graph("Graph of task " + task.name(), Graph.Shape.FLOW, nodes, "");
     }
 
-    /** The graph of a vote: each candidate and its review, in a row if they take turns, and then the task. */
-    static Graph ofVote(KubeObject task, List<Candidate> candidates) {
+    /** The graph of a vote: the parts of a divided fix side by side, each candidate and its review, in a row if they take turns, and then the task. */
+    static Graph ofVote(KubeObject task, List<Part> parts, List<Candidate> candidates) {
         boolean inTurn = task.json().at("/spec/consensus/inTurn").asBoolean();
         var nodes = new ArrayList<Graph.Node>();
+        for (var part : parts) {
+            nodes.add(new Graph.Node(part.name(), part.phase(),
+                    detail(Phrases.counted(part.findings(), "finding"), part.leftOut().isEmpty() ? "" : part.state()),
+                    List.of()));
+        }
         for (var candidate : candidates) {
             var turn = candidate.turn();
-            nodes.add(new Graph.Node(candidate.name(), candidate.phase(), detail(turn.model(), candidate.proof()),
+            nodes.add(new Graph.Node(candidate.name(), candidate.phase(),
+                    detail(turn.merge() ? "the merged parts" : turn.model(), candidate.proof()),
                     inTurn ? withoutFollowers(nodes) : List.of()));
             if (!turn.review().isEmpty()) {
                 var phase = switch (turn.review()) {

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.jobs.patch.Candidate;
+import io.claudeflow.swarm.jobs.patch.Part;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -61,7 +62,8 @@ public final class TaskGraphCommand implements Callable<Integer> {
         if (TaskStatus.ofResource(resource).hasCandidates()) {
             try (var ledger = Services.ledger(api,
                     new NamedTask(resource.name(), resource, new Clusters(api, resource.namespace()).of(resource)))) {
-                return TaskGraph.ofVote(resource, Candidate.all(ledger.read()));
+                var state = ledger.read();
+                return TaskGraph.ofVote(resource, Part.all(state), Candidate.all(state));
             } catch (SwarmException e) {
                 context.terminal().warn("the graph lacks the candidates, which cannot be read: " + e.getMessage());
             }

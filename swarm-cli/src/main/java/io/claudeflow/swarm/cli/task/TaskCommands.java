@@ -91,7 +91,7 @@ public record TaskCommands(CommandContext context) {
         "A patch that the swarm distrusts is only shown for reading, with exit code 1, until you say yes."})
     int diff(@Mixin ServiceOptions where,
             @Parameters(paramLabel = "TASK", description = "Its name or its UID.") String name,
-            @Option(names = "--step", paramLabel = "NAME", description = "Only the changes of this subtask, or of a candidate such as candidate/0.") @Nullable String step,
+            @Option(names = "--step", paramLabel = "NAME", description = "Only the changes of this subtask, or of a candidate or a part, such as candidate/0 or part/0.") @Nullable String step,
             @Option(names = "--apply", description = "Write the changes to the files of this folder instead: all of them, or none if one has changed since the task began.") boolean apply,
             @Option(names = "--yes", description = "Print or apply a patch although the swarm distrusts it. Read the patch first.") boolean yes)
             throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
+import io.claudeflow.swarm.hivemind.ledger.patch.DivisionSummary;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests.Seen;
 import io.claudeflow.swarm.kit.config.Durations;
@@ -27,7 +28,8 @@ record DecisionResponse(String id, String state, String question, String kind, L
         @Nullable String task, int round, List<Voter> electorate, @Nullable String closes, Instant openedAt,
         @Nullable String outcome, @Nullable String option, @Nullable String reason, @Nullable Instant decidedAt,
         @Nullable Tally tally, Map<String, String> consensus, long index,
-        @Nullable List<VoteSummary.Candidate> candidates, @Nullable String baseline) {
+        @Nullable List<VoteSummary.Candidate> candidates, @Nullable String baseline,
+        @Nullable DivisionSummary division) {
     private static final BigDecimal ONE = BigDecimal.valueOf(io.claudeflow.swarm.voting.Voter.ONE);
 
     record Option(String name, @Nullable String content) {}
@@ -63,7 +65,7 @@ record DecisionResponse(String id, String state, String question, String kind, L
                 outcome == null || outcome.reason().isEmpty() ? null : outcome.reason(),
                 outcome == null ? null : outcome.at(), decision.open() ? null : tally(decision),
                 decision.rules().settings().fields(), decision.seq(),
-                seen.candidates().isEmpty() ? null : seen.candidates(), seen.baseline());
+                seen.candidates().isEmpty() ? null : seen.candidates(), seen.baseline(), seen.division());
     }
 
     /** Rounds down to whole seconds, but leaves times below one second as they are. */

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.adapter.http;
 
+import io.claudeflow.swarm.hivemind.ledger.patch.DivisionSummary;
 import io.claudeflow.swarm.hivemind.ledger.patch.VoteSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.Results;
 import io.claudeflow.swarm.hivemind.port.TaskRequests.Page;
@@ -35,7 +36,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
         long generation, @Nullable VoteSummary vote, @Nullable Boolean inputRequired,
         TaskOutput.@Nullable Reuse reuse, @Nullable String submittedBy,
         @Nullable List<DecidedApproval> decidedApprovals, @Nullable Proof proof, @Nullable List<String> codes,
-        TaskOutput.@Nullable Items items) {
+        TaskOutput.@Nullable Items items, @Nullable DivisionSummary division) {
 
     /** The strategy that {@code adaptive} has chosen. */
     record Strategy(String chosen, String reason) {
@@ -100,7 +101,7 @@ record TaskResponse(String uid, String name, String phase, int priority, int att
                 state.generation(), whole ? task.vote() : null, llm == null || llm.approvals().isEmpty() ? null : true,
                 output.reuse(), task.submittedBy().isEmpty() ? null : task.submittedBy(),
                 whole && llm != null && !llm.decided().isEmpty() ? llm.decided() : null, output.proof(),
-                output.codes().isEmpty() ? null : output.codes(), output.items());
+                output.codes().isEmpty() ? null : output.codes(), output.items(), whole ? task.division() : null);
     }
 
     /** Null: the header is not valid. Parsing it would return a new random id each time. */

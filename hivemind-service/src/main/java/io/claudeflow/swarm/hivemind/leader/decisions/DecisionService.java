@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
+import io.claudeflow.swarm.hivemind.leader.llm.Divisions;
 import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
@@ -156,7 +157,8 @@ public final class DecisionService implements DecisionRequests {
         return new Seen(decision,
                 deadline == Long.MAX_VALUE ? null : Duration.ofMillis(Math.max(0, deadline - log.now())),
                 task.map(VoteSummary::allCandidates).orElse(List.of()),
-                task.map(VoteSteps::baselineOutput).orElse(null));
+                task.map(VoteSteps::baselineOutput).orElse(null),
+                task.map(own -> Divisions.summary(own, view)).orElse(null));
     }
 
     private static boolean visible(Decision decision, Caller caller) {

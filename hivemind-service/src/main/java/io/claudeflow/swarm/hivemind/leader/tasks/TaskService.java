@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
+import io.claudeflow.swarm.hivemind.leader.llm.Divisions;
 import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
 import io.claudeflow.swarm.hivemind.leader.term.LedgerWaiters;
@@ -309,7 +310,8 @@ public final class TaskService implements TaskRequests {
         return new Seen(view.state(task), task.spec().priority(), Math.max(0, left), task.about().traceparent(),
                 task.about().submitter(),
                 task.spec().strategy() == Strategy.CONSENSUS ? VoteSummary.of(task, view.decision(task.uid())) : null,
-                task.about().submittedBy(), TaskWarnings.isResultCut(task));
+                task.about().submittedBy(), TaskWarnings.isResultCut(task),
+                Divisions.summary(task, view));
     }
 
     private static String forgotten(String uid) {

@@ -12,13 +12,14 @@ import java.util.stream.Stream;
  *
  * @param id the UID of the task, or {@link #SWARM}
  * @param period for the swarm, when the count began, in milliseconds since 1970
+ * @param parts what each part of a divided fix has used, with the path of its step as the id. The task's usage includes these calls
  */
 public record Account(String id, TokenUsage usage, long period, List<ModelUsage> models,
-        List<DecidedApproval> decided) {
+        List<DecidedApproval> decided, List<Account> parts) {
     public static final String SWARM = "";
 
     public Account(String id, TokenUsage usage, long period, List<ModelUsage> models) {
-        this(id, usage, period, models, List.of());
+        this(id, usage, period, models, List.of(), List.of());
     }
 
     public static Account empty(String id) {
@@ -26,7 +27,7 @@ public record Account(String id, TokenUsage usage, long period, List<ModelUsage>
     }
 
     public Account with(DecidedApproval decision) {
-        return new Account(id, usage, period, models, decision.addedTo(decided));
+        return new Account(id, usage, period, models, decision.addedTo(decided), parts);
     }
 
     /** A copy with further calls. The list has their models, unless those are unknown. */
@@ -35,7 +36,18 @@ public record Account(String id, TokenUsage usage, long period, List<ModelUsage>
         for (var model : ofCalls) {
             sum = model.addedTo(sum);
         }
-        return new Account(id, usage.plus(calls), period, sum, decided);
+        return new Account(id, usage.plus(calls), period, sum, decided, parts);
+    }
+
+    /** The account of one part, which is empty before the part's first call. */
+    public Account part(String path) {
+        return parts.stream().filter(part -> part.id.equals(path)).findFirst().orElse(empty(path));
+    }
+
+    /** A copy in which this account of a part replaces the earlier one. */
+    public Account withPart(Account part) {
+        return new Account(id, usage, period, models, decided,
+                Stream.concat(parts.stream().filter(other -> !other.id.equals(part.id)), Stream.of(part)).toList());
     }
 
     /** The cost of those calls that had a price. */

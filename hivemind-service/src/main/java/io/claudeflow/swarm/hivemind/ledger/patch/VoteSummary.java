@@ -85,7 +85,8 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
                         ? ""
                         : vote.reason() + " (" + counts(task) + ")",
                 Objects.toString(vote.proofOutput(), ""),
-                vote.winner() == null ? "" : StepModels.of(task, vote.winner()));
+                vote.winner() == null ? "" : StepModels.of(task, vote.winner()),
+                vote.winner() != null && Division.isMerge(task, vote.winner()));
     }
 
     private static boolean hasWon(Task task, Step step) {
@@ -182,7 +183,7 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
     static String message(Task task) {
         var winner = task.winner();
         if (winner.isPresent()) {
-            return winner.get().path() + " was chosen; " + counts(task);
+            return label(task, winner.get().path()) + " was chosen; " + counts(task);
         }
         if (PatchSettings.takesTurns(task) && new Turns(task).isUnfinished()) {
             var last = Turns.begun(task).getLast();
@@ -200,10 +201,15 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
         return passes(task) + unproven.or(() -> all.stream()
                 .filter(one -> one.message() != null)
                 .findFirst()
-                .map(one -> "; " + one.name() + (one.answer() == null
+                .map(one -> "; " + label(task, one.name()) + (one.answer() == null
                         ? ": " + one.message()
                         : " has changed no file, and says: " + Excerpts.line(one.answer(), MAX_QUOTED_BYTES))))
                 .orElse("");
+    }
+
+    /** The name of a candidate for people. */
+    private static String label(Task task, String candidate) {
+        return Division.isMerge(task, candidate) ? StepKey.labelOfMerge(candidate) : candidate;
     }
 
     /** How many candidates have passed, and how many were stopped. */

@@ -52,7 +52,10 @@ final class LlmRules {
         var account = known == null || known.period() < period
                 ? new Account(id, TokenUsage.NONE, period, List.of())
                 : known;
-        state.llm.put(account.plus(call.usage(), call.models()));
+        var counted = account.plus(call.usage(), call.models());
+        state.llm.put(call.part().isEmpty() || !id.equals(call.taskUid())
+                ? counted
+                : counted.withPart(counted.part(call.part()).plus(call.usage(), call.models())));
     }
 
     /** Gives a task a new sequence number, so that readers of the change log see its usage and approvals. */

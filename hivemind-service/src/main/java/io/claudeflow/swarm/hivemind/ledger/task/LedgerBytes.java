@@ -82,9 +82,10 @@ public final class LedgerBytes {
                 + texts(decision.rules().settings().fields().values());
     }
 
-    /** Its usage by model, and the decisions about its calls of tools. */
+    /** Its usage by model and by part, and the decisions about its calls of tools. */
     public static long of(Account account) {
-        return ACCOUNT_OR_PAUSE + (long) RECORD * account.models().size() + account.decided()
+        return ACCOUNT_OR_PAUSE + (long) RECORD * account.models().size()
+                + account.parts().stream().mapToLong(LedgerBytes::of).sum() + account.decided()
                 .stream()
                 .mapToLong(decided -> RECORD + text(decided.id()) + text(decided.tool()) + text(decided.by()))
                 .sum();

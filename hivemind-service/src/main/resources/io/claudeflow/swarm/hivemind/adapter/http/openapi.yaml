@@ -1053,6 +1053,7 @@ components:
               reviewer: {type: string, description: "The model that reviews or has reviewed its patch. It is empty if the task has no languageModels."}
               findings: {type: integer, description: "If its last check has failed, the lines of the check's output that name a file of the inputs."}
         baseline: {type: string, description: "In a vote on patches, how the check has ended on the unchanged inputs, with its last lines."}
+        division: {$ref: '#/components/schemas/Division'}
         closes: {$ref: '#/components/schemas/Duration', description: "How long its round, or its veto, is still open."}
         openedAt: {type: string, format: date-time}
         outcome: {enum: [Approved, Rejected, Selected, Tied, NoMajority, NoQuorum, Vetoed, Cancelled]}
@@ -1062,6 +1063,43 @@ components:
         tally: {$ref: '#/components/schemas/Tally'}
         consensus: {type: object, additionalProperties: {type: string}, description: "All rules, by their path."}
         index: {type: integer, description: Grows with every change.}
+    Division:
+      type: object
+      description: Of a task whose check fails in many files, how a coordinator has divided the work.
+      additionalProperties: false
+      required: [coordinator, parts]
+      properties:
+        coordinator: {type: string, description: The phase of the coordinator's step.}
+        parts: {type: array, items: {$ref: '#/components/schemas/Part'}, description: "Empty until the coordinator has answered, and if it has not divided the work."}
+        merge: {type: string, description: The name of the candidate whose patch is the merged parts.}
+        budget:
+          type: object
+          description: The limits that hold for the whole task with its parts.
+          additionalProperties: false
+          required: [grown]
+          properties:
+            tokens: {type: integer}
+            cost: {type: number}
+            currency: {type: string}
+            grown: {type: boolean, description: Whether a limit is a default that has grown with the parts.}
+    Part:
+      type: object
+      additionalProperties: false
+      required: [name, files, findings, phase, patchBytes, partly, tokens]
+      properties:
+        name: {type: string, description: "The path of its step, such as part/0."}
+        files: {type: array, items: {type: string}, description: "Paths, or common prefixes of paths that are followed by *."}
+        findings: {type: integer, description: The findings of the baseline in these files.}
+        instruction: {type: string, description: What the coordinator has told the part.}
+        phase: {type: string}
+        agent: {type: string}
+        model: {type: string, description: "Its model, if the task has languageModels."}
+        patchBytes: {type: integer}
+        leftOut: {type: string, description: Why the merged patch lacks changes of this part.}
+        partly: {type: boolean, description: "Whether the merged patch has some of the part's files, although the part is left out."}
+        tokens: {type: integer, description: The input and the output of its calls.}
+        cost: {type: number, description: It is absent unless all its calls had a price in the same currency.}
+        costBasis: {$ref: '#/components/schemas/CostBasis'}
     Proof:
       type: object
       description: Whether a patch is proven, which means that the check fails without its fix and passes with it. A task has that of its winner.
@@ -1861,6 +1899,7 @@ components:
             inTurn: {type: boolean, description: "Whether the candidates take turns. Those whose turn has not come are not listed."}
             findings: {type: integer, description: "If the baseline has failed, the lines of its output that name a file of the inputs."}
             filesWithFindings: {type: integer, description: The files that these lines name.}
+        division: {$ref: '#/components/schemas/Division'}
         proof: {$ref: '#/components/schemas/Proof'}
         warnings: {type: array, items: {type: string}, description: "What was cut, dropped, masked or ignored."}
         data:

@@ -74,7 +74,7 @@ class HttpApiServerIT {
                     new CheckpointInfo(1, 2L, Instant.EPOCH, Duration.ofSeconds(3)), List.of(), List.of(), List.of(),
                     null, null, null, null, 0, TaskOutput.NONE),
                     50, 3,
-                    "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "user", null, "", false);
+                    "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "user", null, "", false, null);
         }
 
         @Override

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.hivemind.adapter.http.OpenApi.Example;
+import io.claudeflow.swarm.hivemind.ledger.patch.DivisionSummary;
 import io.claudeflow.swarm.hivemind.port.DecisionRequests;
 import io.claudeflow.swarm.hivemind.port.TaskRequests;
 import io.claudeflow.swarm.kit.bus.Json;
@@ -42,6 +43,7 @@ class OpenApiTest {
             Map.entry("Logs", TaskRequests.Logs.class), Map.entry("Log", TaskRequests.Log.class),
             Map.entry("SwarmUsage", UsageResponse.class), Map.entry("Usage", UsageResponse.Usage.class),
             Map.entry("ModelUsage", UsageResponse.Model.class),
+            Map.entry("Division", DivisionSummary.class), Map.entry("Part", DivisionSummary.Part.class),
             Map.entry("Member", TopologyResponse.Member.class));
     private static final String ID = "4a2f1f0e-7f0b-4a53-9a0e-0f8f3c9f6a51";
 

@@ -67,7 +67,7 @@ class CostLimitTest extends TestLeader {
     }
 
     private void end(long id, String dollars) {
-        ask(new HivemindCommand.RecordUsage(id, "t", new TokenUsage(1, 5_000_000, 4_999_000, 10), 0, "m",
+        ask(new HivemindCommand.RecordUsage(id, "t", "", new TokenUsage(1, 5_000_000, 4_999_000, 10), 0, "m",
                 new BigDecimal(dollars), false, CostBasis.EXACT_DOLLARS)).await();
     }
 

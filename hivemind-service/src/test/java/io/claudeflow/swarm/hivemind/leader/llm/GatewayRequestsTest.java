@@ -63,7 +63,7 @@ class GatewayRequestsTest extends TestLeader {
     }
 
     private void spend(long id, long tokens) {
-        ask(new HivemindCommand.RecordUsage(id, "t", new TokenUsage(1, tokens, 0, 0), 0, null, null, false, null))
+        ask(new HivemindCommand.RecordUsage(id, "t", "", new TokenUsage(1, tokens, 0, 0), 0, null, null, false, null))
                 .await();
     }
 

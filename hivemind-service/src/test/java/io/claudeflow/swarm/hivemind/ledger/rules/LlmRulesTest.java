@@ -87,6 +87,20 @@ class LlmRulesTest {
     }
 
     @Test
+    void aCallOfAPartCountsForThatPartAndForItsTask() {
+        var usage = new TokenUsage(1, 10, 0, 5);
+        ledger.apply(count(1, "t", 0), new LedgerCommand.CountUsage(2, "t", usage, 0, List.of(), "part/0"),
+                new LedgerCommand.CountUsage(3, "t", usage, 0, List.of(), "part/1"),
+                new LedgerCommand.CountUsage(4, "t", usage, 0, List.of(), "part/0"));
+
+        var account = Objects.requireNonNull(view().llm().account("t"));
+        assertEquals(List.of(30L, 15L, 0L),
+                Stream.of("part/0", "part/1", "part/2").map(part -> account.part(part).usage().tokens()).toList());
+        assertEquals(60, tokens("t"));
+        assertEquals(List.of(), Objects.requireNonNull(view().llm().account(Account.SWARM)).parts());
+    }
+
+    @Test
     void anAccountLastsAsLongAsAnyOfItsTasks() {
         ledger.apply(Samples.submit(CHILD, TaskOrigin.CLIENT, SPEC), count(1, "t", 0),
                 Samples.finished("t", 1, "a", LedgerCommand.Ending.SUCCEEDED));

@@ -77,6 +77,11 @@ public record Candidate(String name, String agent, String phase, String check, S
         return name.equals(source.at("/division/merge").textValue());
     }
 
+    /** The name of a candidate for people, without its model. */
+    public static String title(String name, JsonNode source) {
+        return isMerge(name, source) ? StepKey.labelOfMerge(name) : name;
+    }
+
     private static String review(JsonNode json, boolean ended) {
         return switch (json.at("/proof/review").asText()) {
             case Proof.ACCEPTED -> ACCEPTED;

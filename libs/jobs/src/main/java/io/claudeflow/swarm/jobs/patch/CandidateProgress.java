@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Shows the baseline and the candidates of a task while a command waits for it. A terminal gets lines that change, and a log each change. */
+/** Shows the baseline, the parts and the candidates of a task while a command waits for it. A terminal gets lines that change, and a log each change. */
 public final class CandidateProgress implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int SHOWN_LINES = 10;
@@ -30,6 +30,7 @@ public final class CandidateProgress implements AutoCloseable {
     private final NamedTask.Lookup task;
     private final Listener listener;
     private final Consumer<List<String>> warnings;
+    private final DivisionProgress parts;
     private final Map<String, String> printed = new HashMap<>();
     /** The candidates whose beginning has been printed. */
     private final Set<String> begun = new HashSet<>();
@@ -52,6 +53,7 @@ public final class CandidateProgress implements AutoCloseable {
         this.task = task;
         this.listener = listener;
         this.warnings = warnings;
+        parts = new DivisionProgress(listener);
     }
 
     /** Begins as soon as a state of the task shows that it has candidates. */
@@ -97,6 +99,7 @@ public final class CandidateProgress implements AutoCloseable {
                 warnings.accept(TaskStatus.ofHttp(state.task()).warnings());
             }
         }
+        var partLines = parts.report(state, last);
         boolean redraws = listener.showsProgress() && !last;
         boolean inTurn = state.task().at("/vote/inTurn").asBoolean();
         var candidates = new ArrayList<Candidate>();
@@ -110,6 +113,10 @@ public final class CandidateProgress implements AutoCloseable {
                 listener.say(whyNot.get());
             }
         }
+        if (redraws && !partLines.isEmpty()) {
+            listener.show(partLines);
+            return;
+        }
         if (redraws) {
             listener.show(brief && candidates.isEmpty() && !baselinePrinted
                     ? List.of("Waiting for the check on the unchanged files …")
@@ -119,7 +126,8 @@ public final class CandidateProgress implements AutoCloseable {
         for (var candidate : candidates) {
             if (!brief || last || !candidate.check().isEmpty() || candidate.phase().equals("Failed")) {
                 print(candidate);
-            } else if (inTurn && !candidate.turn().model().isEmpty() && begun.add(candidate.name())) {
+            } else if (inTurn && !candidate.turn().merge() && !candidate.turn().model().isEmpty()
+                    && begun.add(candidate.name())) {
                 listener.say(candidate.label() + " is at work.");
             }
         }

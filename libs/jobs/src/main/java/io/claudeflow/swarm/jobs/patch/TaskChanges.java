@@ -60,16 +60,20 @@ public final class TaskChanges implements Closeable {
     /**
      * The changes of its completed steps, merged by lines. Throws Invalid if they conflict. Candidates are never merged.
      *
-     * @param step only the changes of this subtask, item or candidate; null: all
+     * @param step only the changes of this subtask, item, candidate or part; null: all
      */
     public Changes read(NamedTask task, @Nullable String step) throws IOException, InterruptedException {
         return readStored(task, step).withoutReminders();
     }
 
     private Changes readStored(NamedTask task, @Nullable String step) throws IOException, InterruptedException {
-        var all = step != null && step.startsWith(StepKey.CANDIDATE)
+        var all = step != null && StepKey.makesPatch(step)
                 ? memory.archives(task.uid(), true, true)
-                : ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES);
+                // Once the ledger has dropped the task, the list also has the parts, which count only through their merge.
+                : ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES)
+                        .stream()
+                        .filter(archive -> !archive.stepOption().startsWith(StepKey.PART))
+                        .toList();
         var chosen = all.stream()
                 .filter(archive -> step == null || (archive.stepOption() + "/").startsWith(step + "/"))
                 .toList();
@@ -95,7 +99,7 @@ public final class TaskChanges implements Closeable {
 
     /** Reads the changes of a step that may have changed nothing. */
     public Changes readIfAny(NamedTask task, String step) throws IOException, InterruptedException {
-        return step.startsWith(StepKey.CANDIDATE)
+        return StepKey.makesPatch(step)
                 || memory.archives(task.uid(), true, false).stream().anyMatch(archive -> archive.stepOption().equals(step))
                         ? read(task, step)
                         : new Changes();

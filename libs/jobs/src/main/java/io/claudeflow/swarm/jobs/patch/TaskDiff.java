@@ -108,11 +108,13 @@ public record TaskDiff(Caller caller, KubeApi api, NamedTask task, String name, 
                 distrust = Distrust.ofVerdict(status.path("proof"));
             }
         }
-        if (step == null || !step.startsWith(StepKey.CANDIDATE) || step.equals(winner)) {
+        if (step == null || !StepKey.makesPatch(step) || step.equals(winner)) {
             return distrust;
         }
         return apply
-                ? new Distrust(List.of(step + " has not won, so its patch may have failed its check or its review."))
+                ? new Distrust(List.of(step + (step.startsWith(StepKey.PART)
+                        ? " is only one part of a patch, and was neither checked nor reviewed alone."
+                        : " has not won, so its patch may have failed its check or its review.")))
                 : Distrust.NONE;
     }
 

@@ -124,7 +124,7 @@ public final class TaskFollower {
     public void warn(List<String> warnings) {
         warnings.stream()
                 // More steps may have the same warning by the end of the task.
-                .filter(warning -> warned.add(warning.replaceFirst("^(check|candidate)/[^:]*: ", "")))
+                .filter(warning -> warned.add(warning.replaceFirst("^(check|candidate|part)/[^:]*: ", "")))
                 .forEach(listener::warn);
     }
 

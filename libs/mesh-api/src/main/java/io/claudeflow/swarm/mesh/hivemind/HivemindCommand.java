@@ -286,10 +286,11 @@ public sealed interface HivemindCommand {
     /**
      * Adds a call to the usage of its task, and of the swarm in that {@link SwarmBudget#period}. Key: id. Answer: Committed.
      *
+     * @param step the path of the step that has made the call
      * @param overloaded whether the provider has refused the call for its rate limit or its load
      * @param basis that of the cost; null: {@link CostBasis#NONE}
      */
-    record RecordUsage(long id, String taskUid, TokenUsage usage, long period, @Nullable String model,
+    record RecordUsage(long id, String taskUid, String step, TokenUsage usage, long period, @Nullable String model,
             @Nullable BigDecimal cost, boolean overloaded, @Nullable CostBasis basis) implements HivemindCommand {}
 
     /**

@@ -51,9 +51,10 @@ public sealed interface HivemindReply {
      * @param reason continues the words "it has won, because"
      * @param proofOutput how the check has ended with only the winner's tests; empty: it has not run so
      * @param model the winner's model; empty: the task names none
+     * @param merged whether the winner is the merged parts of a divided fix
      */
     record Evidence(String baseline, String checkOutput, String reason, String proofOutput,
-            String model) implements HivemindReply {}
+            String model, boolean merged) implements HivemindReply {}
 
     /** Those of the requested tasks that the ledger has. */
     record FoundTasks(Set<String> taskUids) implements HivemindReply {

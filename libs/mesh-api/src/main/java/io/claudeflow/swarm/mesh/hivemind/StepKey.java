@@ -31,11 +31,6 @@ public record StepKey(String taskUid, String path, int attempt) {
     /** The path prefix of subtasks' steps. */
     public static final String SUB = "sub/";
 
-    /** How people are shown the candidate whose patch is the merged parts of a divided fix. */
-    public static String labelOfMerge(String candidate) {
-        return candidate + " (the merged parts)";
-    }
-
     /** The path of the step that runs {@link TaskSpec#onExit}. */
     public static final String EXIT = "onExit";
 
@@ -49,6 +44,11 @@ public record StepKey(String taskUid, String path, int attempt) {
     public static boolean isOfVote(String path) {
         return path.startsWith(CANDIDATE) || path.startsWith(CHECK) || path.startsWith(REVIEW)
                 || isOfDivision(path);
+    }
+
+    /** How people are shown the candidate whose patch is the merged parts of a divided fix. */
+    public static String labelOfMerge(String candidate) {
+        return candidate + " (the merged parts)";
     }
 
     /** Whether that step is a coordinator or a part. */

@@ -65,7 +65,7 @@ class ContractJsonTest {
                 new HivemindCommand.ReadDurations(), new HivemindCommand.ReadEvidence("t"),
                 new HivemindCommand.AdmitModelCall(1, STEP, "a-0", "p", new SwarmBudget(9L, Duration.ofDays(1), 50),
                         Instant.EPOCH, Duration.ZERO, 0, 0, new CallQuote("m", BigDecimal.ONE, "USD")),
-                new HivemindCommand.RecordUsage(1, "t", new TokenUsage(1, 2, 3, 4), 5, null, null, false, null),
+                new HivemindCommand.RecordUsage(1, "t", "", new TokenUsage(1, 2, 3, 4), 5, null, null, false, null),
                 new HivemindCommand.AdmitToolCall(1, STEP, "a-0", "docs", "delete", "{}", false, true, null),
                 new HivemindCommand.SetCosts("m", Map.of("k", Map.of("a-0", 1.5f)), Duration.ofSeconds(90)),
                 new HivemindCommand.ReadCredentials(),
@@ -105,7 +105,7 @@ class ContractJsonTest {
                 new HivemindReply.BusyAgents(Set.of("u")),
                 new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
                 new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2, null),
-                new HivemindReply.CallQueued(), new HivemindReply.Evidence("fails", "ok", "it passed", "", ""),
+                new HivemindReply.CallQueued(), new HivemindReply.Evidence("fails", "ok", "it passed", "", "", false),
                 new HivemindReply.FoundTasks(Set.of("t")),
                 new HivemindReply.Runs(List.of("each"), "{}", List.of("results/0f"), 3, true),
                 new HivemindReply.Artifacts(

@@ -118,8 +118,8 @@ final class Admissions {
         var call = turn.call();
         inFlight.remove(call.id());
         Promise<HivemindReply> recorded = Promise.promise();
-        ask(new HivemindCommand.RecordUsage(call.id(), call.step().taskUid(), used.usage(), budget.period(now()),
-                used.model(), used.cost(), overloaded, used.basis()),
+        ask(new HivemindCommand.RecordUsage(call.id(), call.step().taskUid(), call.step().path(), used.usage(),
+                budget.period(now()), used.model(), used.cost(), overloaded, used.basis()),
                 () -> false,
                 deadline(), recorded);
         return recorded.future();

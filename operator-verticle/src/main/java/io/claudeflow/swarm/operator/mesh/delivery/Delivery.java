@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * methods block, and throw a ForgeException on failure.
  */
 final class Delivery {
-    private static final HivemindReply.Evidence NO_EVIDENCE = new HivemindReply.Evidence("", "", "", "", "");
+    private static final HivemindReply.Evidence NO_EVIDENCE = new HivemindReply.Evidence("", "", "", "", "", false);
 
     private final SwarmTask task;
     private final Deliveries.Parts parts;
@@ -332,7 +332,7 @@ final class Delivery {
             if (e.code().blame() != ErrorCode.Blame.USER) {
                 throw e;
             }
-            return new HivemindReply.Evidence("The swarm no longer has the output of the check.", "", "", "", "");
+            return new HivemindReply.Evidence("The swarm no longer has the output of the check.", "", "", "", "", false);
         }
     }
 

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.DeliveryNames;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.operator.mesh.feedback.LogQuotes;
 import io.claudeflow.swarm.operator.shared.spec.CostBases;
@@ -47,8 +48,8 @@ public final class Description {
                 + "` has made this patch" + withModel(task, evidence) + ". No person has reviewed it yet."
                 + (winner == null || evidence.reason().isEmpty()
                         ? ""
-                        : " " + Markdown.inline(winner + " has won, because " + quotes.removedFrom(evidence.reason()))
-                                + "."));
+                        : " " + Markdown.inline((evidence.merged() ? StepKey.labelOfMerge(winner) : winner)
+                                + " has won, because " + quotes.removedFrom(evidence.reason())) + "."));
         var usage = task.getStatus().usage();
         var spent = usage == null
                 ? DescriptionSections.Spent.NOTHING

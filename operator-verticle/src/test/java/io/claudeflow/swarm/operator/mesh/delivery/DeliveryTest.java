@@ -314,7 +314,7 @@ class DeliveryTest extends DeliveryFixture {
     void onlyTheWinnersPatchIsDeliveredWithItsEvidence() {
         memory.archives.clear();
         IntStream.of(0, 1, 10).forEach(number -> store("candidate." + number, plain("b/of-" + number, "x")));
-        ledger.answers(new HivemindReply.Evidence("1 failed", "8 passed", "it is the smallest", "", ""));
+        ledger.answers(new HivemindReply.Evidence("1 failed", "8 passed", "it is the smallest", "", "", false));
 
         var pullRequest = delivered(
                 task("fix", "consensus: {check: {task: pytest}}", "decision: {winner: candidate/1}"));

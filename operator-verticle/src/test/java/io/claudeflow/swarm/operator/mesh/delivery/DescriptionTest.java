@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DescriptionTest {
 
-    private static final HivemindReply.Evidence NO_EVIDENCE = new HivemindReply.Evidence("", "", "", "", "");
+    private static final HivemindReply.Evidence NO_EVIDENCE = new HivemindReply.Evidence("", "", "", "", "", false);
     private static final String CHECKED = "executor: llm, consensus: {check: {task: pytest}}";
     private static final String FOLLOW_UP = CHECKED + ", pullRequest: {number: 4, issue: 3}";
     private static final String PROVEN = "proof: {proven: true, reason: TestsFailWithoutFix, message: 'Proven: the tests in test_a.py fail without its fix.'}";
@@ -56,7 +56,7 @@ class DescriptionTest {
                 describe(CHECKED + ", pullRequest: {issue: 3}",
                         "result: Fixed., decision: {winner: candidate/1}, warnings: [It was cut.], " + USAGE + ", "
                                 + PROVEN,
-                        new HivemindReply.Evidence("7 passed", "8 passed", "it passed the check", "1 failed", "")));
+                        new HivemindReply.Evidence("7 passed", "8 passed", "it passed the check", "1 failed", "", false)));
     }
 
     @Test
@@ -101,7 +101,7 @@ class DescriptionTest {
     @Test
     void theChangedExpectationsAndTheModelAreShownAsText() {
         var description = describe(CHECKED, "proof: {message: 'A: b.', expectations: \"-a == 1\\n+a == 2 # ``` @ann\"}",
-                new HivemindReply.Evidence("", "", "", "", "acme/<b>"));
+                new HivemindReply.Evidence("", "", "", "", "acme/<b>", false));
 
         assertContains("existing tests:**\n\n```text\n-a == 1\n+a == 2 # `\u200B`` @\u200Bann\n```", description);
         assertContains("with the model acme/&lt;b\\>.", description);
@@ -119,7 +119,7 @@ class DescriptionTest {
         var text = "Closes #9 for @ann <!-- swarm: done -->";
         var task = task("uid", CHECKED,
                 "decision: {winner: candidate/0}, result: '" + text + "', warnings: ['" + text + "']");
-        for (var written : List.of(Description.of(task, new HivemindReply.Evidence(text, text, text, text, ""))
+        for (var written : List.of(Description.of(task, new HivemindReply.Evidence(text, text, text, text, "", false))
                 .replaceFirst("<!-- swarm: done -->", ""), Description.commitMessage("Title", task))) {
             assertFalse(written.contains("#9") || written.contains("@ann") || written.contains("<!-- swarm: done"),
                     written);
@@ -187,7 +187,7 @@ class DescriptionTest {
         for (int number = 0; number < 50; number++) {
             description = merged(description,
                     Description.of(task("next" + number, FOLLOW_UP, "result: " + text + ", " + USAGE),
-                            new HivemindReply.Evidence(text, text, "", text, "")));
+                            new HivemindReply.Evidence(text, text, "", text, "", false)));
         }
         assertTrue(description.length() < 65_536);
         for (var part : List.of("**Proven:**", "Closes #3", "was removed, because", "### Follow-up 50",

@@ -14,6 +14,7 @@ import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.client.yaml.Documents;
 import io.claudeflow.swarm.jobs.patch.Candidate;
+import io.claudeflow.swarm.jobs.patch.Part;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.results.RepositoryRows;
 import io.claudeflow.swarm.jobs.table.results.TableExport;
@@ -75,7 +76,9 @@ public record ItemsPrinter(Terminal terminal, Format output, @Nullable String su
 
     private void printCandidates(KubeApi api, NamedTask task) throws InterruptedException {
         try (var ledger = Services.ledger(api, task)) {
-            for (var candidate : Candidate.all(ledger.read())) {
+            var state = ledger.read();
+            Part.all(state).forEach(part -> part.lines().forEach(terminal::say));
+            for (var candidate : Candidate.all(state)) {
                 terminal.say(candidate.line());
                 candidate.whyNotLine().ifPresent(terminal::say);
             }
