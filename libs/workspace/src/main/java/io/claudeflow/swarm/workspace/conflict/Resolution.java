@@ -15,14 +15,16 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Finds the file that is closest to a resolution and has only what the two sides have. The difference between the two is the resolution's own work.
  * Each conflict first gets the side of which the resolution keeps more. Then the closest file follows the resolution wherever that takes lines of the
- * other side, drops lines that the other side has removed, or combines a line of each side.
+ * other side in addition or instead, drops lines that the other side has removed, or combines a line of each side.
  */
 final class Resolution {
+    private static final Pattern WORD = Pattern.compile("\\w");
     private static final Pattern TOKEN = Pattern.compile("\\w+|\\S");
 
     private final LineDiff diff;
@@ -97,19 +99,26 @@ final class Resolution {
         if (combinesSides(edit)) {
             return edit.added();
         }
+        if (!edit.removed().isEmpty() && IntStream.range(0, edit.removed().size())
+                .noneMatch(at -> conflictAt.containsKey(edit.oldPosition() + at))) {
+            return edit.removed();
+        }
+        var taken = new ArrayList<String>();
+        for (var line : edit.added()) {
+            if (line.isBlank() || otherLines.merge(line.strip(), -1, Integer::sum) >= 0) {
+                taken.add(line);
+            }
+        }
+        boolean switchesSide = taken.equals(edit.added()) && WORD.matcher(String.join("", taken)).find();
         var lines = new ArrayList<String>();
         for (int at = 0; at < edit.removed().size(); at++) {
-            var line = edit.removed().get(at);
+            var line = edit.removed().get(at).strip();
             var sides = conflictAt.get(edit.oldPosition() + at);
-            if (sides == null || !baseLines.contains(line.strip()) || sides.other().contains(line.strip())) {
-                lines.add(line);
+            if (sides == null || !switchesSide && (!baseLines.contains(line) || sides.other().contains(line))) {
+                lines.add(edit.removed().get(at));
             }
         }
-        for (var line : edit.added()) {
-            if (otherLines.merge(line.strip(), -1, Integer::sum) >= 0) {
-                lines.add(line);
-            }
-        }
+        lines.addAll(taken);
         return lines;
     }
 

@@ -125,6 +125,17 @@ class ConflictsTest {
     }
 
     @Test
+    void aLineOfTheOtherSideIsThePatchsOwnWorkOutsideTheConflict() throws IOException {
+        var merge = new Merge(TESTS, HEAD, "", "    assert a()\n    assert b()\n", "    assert old() == 2\n");
+        var patch = merge.resolved(merge.ours());
+        var resolved = ChangedTests.text(patch.after().get(TESTS));
+        patch.after().put(TESTS, file(resolved.replace("== 1", "== 2")));
+
+        assertEquals(resolved, ChangedTests.text(merge.conflicts().ownWork(patch).before().get(TESTS)));
+        assertEquals(Set.of(), merge.ownWork("    assert a()\n    assert old() == 2\n").paths());
+    }
+
+    @Test
     void whatNeitherSideHasStillWeakensTheCheck() throws IOException {
         var ours = "def test_ours():\n    assert ours() == 1\n";
         var merge = new Merge(TESTS, HEAD, "", ours, "def test_theirs():\n    assert theirs() == 2\n");
