@@ -17,6 +17,7 @@ class Fix:
 
     `patch` is for git apply. It is empty unless the outcome is "Patch", and also if the patch was delivered to `pull_request`, which is an address.
     Bytes that are not UTF-8 are in it as surrogates, so `patch.encode(errors="surrogateescape")` is exact.
+    `parts` has the files, the findings and the cost of each part, if the failure was divided.
     """
 
     task: str
@@ -29,6 +30,7 @@ class Fix:
     pull_request: str | None
     usage: dict[str, Any]
     warnings: list[str]
+    parts: list[dict[str, Any]]
     _command: Command = field(repr=False, compare=False)
     _folder: Path | None = field(repr=False, compare=False)
 
@@ -68,8 +70,8 @@ def run(command: Command, check: str, values: Mapping[str, object], prompt: str 
     if proof and not proof.proven and not distrusted:
         warnings.warn(proof.message, SwarmWarning, stacklevel=3)
     fix = Fix(report["task"], report["outcome"], proof, ending.output.decode(errors="surrogateescape"), report["files"], report["applied"],
-              report["answer"], report.get("pullRequest", {}).get("url"), report.get("usage", {}), report["warnings"], command,
-              Path(report["folder"]) if "folder" in report else None)
+              report["answer"], report.get("pullRequest", {}).get("url"), report.get("usage", {}), report["warnings"],
+              report.get("division", {}).get("parts", []), command, Path(report["folder"]) if "folder" in report else None)
     if ending.exit_code and fix.outcome != "NoChanges":
         reason = [proof.message] if proof and distrusted else []
         raise NotApplied("\n".join(reason + ending.messages.splitlines()[-2:]), fix)

@@ -114,7 +114,7 @@ public record FixJob(Submission submission, @Nullable Path folder) {
             swarm.jobs().requireNotInterrupted();
             sayEnd(follower, last, listener);
             return outcome(new FixOutcome.Ended(swarm.target(), new NamedTask(name, last.resource(), swarm.cluster()),
-                    last.status(), folder), TaskEnd.of(last).orElseThrow().exitCode());
+                    last.status(), folder, follower.details()), TaskEnd.of(last).orElseThrow().exitCode());
         }
     }
 

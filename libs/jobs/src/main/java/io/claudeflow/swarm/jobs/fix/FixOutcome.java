@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.jobs.fix;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.selection.KubeTarget;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.TaskStatus;
@@ -13,8 +14,9 @@ public sealed interface FixOutcome {
      * The task of the job, in its last state.
      *
      * @param folder the folder that the task has got; null: the task has worked on a repository on a server
+     * @param details the task with the fields of the hive-mind's API, such as its vote; a missing node if they could not be read
      */
-    record Ended(KubeTarget target, NamedTask task, TaskStatus status, @Nullable Path folder) {}
+    record Ended(KubeTarget target, NamedTask task, TaskStatus status, @Nullable Path folder, JsonNode details) {}
 
     Ended ended();
 

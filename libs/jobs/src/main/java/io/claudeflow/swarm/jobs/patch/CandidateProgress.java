@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.jobs.patch;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeApi;
@@ -40,6 +42,7 @@ public final class CandidateProgress implements AutoCloseable {
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean closed;
     private boolean baselinePrinted;
+    private JsonNode lastState = MissingNode.getInstance();
     private final boolean brief;
 
     /**
@@ -86,6 +89,9 @@ public final class CandidateProgress implements AutoCloseable {
         if (closed && !last) {
             return;
         }
+        if (last) {
+            lastState = state.task();
+        }
         var baseline = lastLines(state.task().at("/vote/baseline").asText());
         if (!baselinePrinted && !baseline.isEmpty()) {
             baselinePrinted = true;
@@ -131,6 +137,11 @@ public final class CandidateProgress implements AutoCloseable {
                 listener.say(candidate.label() + " is at work.");
             }
         }
+    }
+
+    /** The task as it was shown after its end; a missing node until then. */
+    public synchronized JsonNode lastState() {
+        return lastState;
     }
 
     private void print(Candidate candidate) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.jobs.result;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeApi;
@@ -81,6 +82,11 @@ public final class TaskFollower {
         return ended.status().hasCandidates()
                 ? new TaskVerdict(api, selection(ended)).lines(task, ended, progress)
                 : List.of();
+    }
+
+    /** The task with the fields of the hive-mind's API, as {@link #readVerdict} has read it; a missing node if it has not. */
+    public JsonNode details() {
+        return progress.lastState();
     }
 
     /** Says who has won and why, and what has become of the pull request. Returns whether the task has asked for a pull request. */
