@@ -65,7 +65,8 @@ record PatchReports(RunOutput output, String baselineReport, String request, Con
 
     /** Which code the patch drops although the task does not concern that code. It continues the words "the patch". */
     Optional<String> droppedCode(Changes patch) throws IOException {
-        return DroppedCode.in(merge.ownWork(patch), request + "\n" + baselineReport);
+        var file = merge.droppedFile(patch);
+        return file.isPresent() ? file : DroppedCode.in(merge.ownWork(patch), request + "\n" + baselineReport);
     }
 
     /** What only a run of the check can show is reported by the step that checks the patch. */

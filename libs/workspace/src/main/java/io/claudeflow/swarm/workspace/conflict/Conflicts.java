@@ -5,6 +5,7 @@ import io.claudeflow.swarm.kit.text.JsonText;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import io.claudeflow.swarm.workspace.files.Folder;
+import io.claudeflow.swarm.workspace.files.Renames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,8 +13,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -141,6 +144,19 @@ public record Conflicts(String operation, List<Conflict> files) {
             }
         }
         return own;
+    }
+
+    /** Names a file that both sides have, and that a patch deletes instead of resolving it. The text continues the words "the patch". */
+    public Optional<String> droppedFile(Changes patch) throws IOException {
+        var deleted = files.stream()
+                .filter(file -> file.ours() != null && file.theirs() != null)
+                .map(Conflict::path)
+                .filter(path -> patch.before().containsKey(path) && !patch.after().containsKey(path))
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (!deleted.isEmpty()) {
+            Renames.of(patch).values().forEach(source -> deleted.remove(source.path()));
+        }
+        return deleted.stream().findFirst().map(path -> "deletes " + path + ", which both sides of the merge have");
     }
 
     /** Writes the list and the versions for a model. */

@@ -158,6 +158,17 @@ class ConflictsTest {
     }
 
     @Test
+    void deletingAFileThatBothSidesHaveDropsItUnlessItMoves() throws IOException {
+        var merge = new Merge("NEWS", "An earlier release has fixed many things.\n".repeat(9), "", "b\n", "c\n");
+        var patch = patch("NEWS", merge.conflicted(), null);
+
+        assertEquals(Optional.of("deletes NEWS, which both sides of the merge have"),
+                merge.conflicts().droppedFile(patch));
+        patch.put("docs/NEWS", null, merge.resolved("b\nc\n").after().get("NEWS"));
+        assertEquals(Optional.empty(), merge.conflicts().droppedFile(patch));
+    }
+
+    @Test
     void aStoredUploadOpensAndItsConflictWithoutMarkersNeedsADecision() throws IOException {
         var upload = ZipFiles.read(Path.of("src/test/resources/golden/conflicts-1.zip"));
         var conflicts = Conflicts.in(upload);
