@@ -2,7 +2,6 @@ package io.claudeflow.swarm.agent.llm;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Divides the text of a patch into pieces. A piece ends with a file if it can, and otherwise with a hunk or with a line. Pure. */
 record PatchPieces(String patch) {
@@ -58,12 +57,16 @@ record PatchPieces(String patch) {
         return text.toString();
     }
 
-    /** The new paths of all files, one in each line. */
-    String files() {
-        return patch.lines()
+    Piece whole() {
+        return new Piece(0, patch.length());
+    }
+
+    /** The new paths of the files that the piece has, wholly or in part. */
+    List<String> files(Piece piece) {
+        return text(piece).lines()
                 .filter(line -> line.startsWith(FILE))
                 .map(line -> line.replaceFirst(".* (\"?)b/", "$1"))
-                .collect(Collectors.joining("\n"));
+                .toList();
     }
 
     /** Names the piece for people, by the share of the patch that it covers. */

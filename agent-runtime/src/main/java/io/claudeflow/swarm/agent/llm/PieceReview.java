@@ -40,6 +40,7 @@ public final class PieceReview {
 
     private final ListCalls calls;
     private final PatchPieces pieces;
+    private final String finding;
     private final JsonNode schema;
     /** The prompts with an empty patch, for the whole patch and for one of several pieces. */
     private final Entry.Prompt forWhole;
@@ -57,15 +58,18 @@ public final class PieceReview {
 
     private record Failed(RuntimeException cause) implements Outcome {}
 
-    /** @param schema that of the review's answer */
-    public PieceReview(ListCalls calls, String patch, JsonNode schema) {
+    /**
+     * @param finding see {@link PatchReview#FINDING}; empty if there is none
+     * @param schema that of the review's answer
+     */
+    public PieceReview(ListCalls calls, String patch, String finding, JsonNode schema) {
         this.calls = calls;
+        this.finding = finding;
         this.schema = schema;
         pieces = new PatchPieces(patch);
         forWhole = calls.host().prompt(null, Map.of(PatchReview.PATCH, ""), schema);
-        forPiece = calls.prompt(null,
-                Map.of(PatchReview.PATCH, "", ALL_FILES, ToolRunner.cut(pieces.files(), MAX_FILE_LIST_CHARS)), schema,
-                ON_A_PIECE);
+        var files = ToolRunner.cut(String.join("\n", pieces.files(pieces.whole())), MAX_FILE_LIST_CHARS);
+        forPiece = calls.prompt(null, Map.of(PatchReview.PATCH, "", ALL_FILES, files), schema, ON_A_PIECE);
         source = Sha256.hex(forWhole.text() + patch);
     }
 
@@ -93,7 +97,7 @@ public final class PieceReview {
         var waiting = new ArrayDeque<Call>();
         unread().forEach(piece -> waiting.addAll(plan(piece, maxChars)));
         var failure = ask(waiting);
-        var verdicts = stored().stream().map(part -> JsonValues.parse(part.notes()).orElseThrow()).toList();
+        var verdicts = stored().stream().map(PieceReview::verdict).toList();
         var objections = verdicts.stream().filter(verdict -> verdict.path("objects").asBoolean()).toList();
         if (failure != null && objections.isEmpty()) {
             throw failure;
@@ -102,8 +106,21 @@ public final class PieceReview {
                 .put(PatchReview.WHOLE_PATCH, whole && failure == null)
                 .put("objects", !objections.isEmpty())
                 .put("needsTest", verdicts.stream().anyMatch(verdict -> verdict.path("needsTest").asBoolean()))
-                .put("requested", verdicts.stream().allMatch(verdict -> verdict.path("requested").asBoolean()));
+                .put("requested", isRequested());
         return result.put("reason", reason(objections.isEmpty() ? verdicts.subList(0, 1) : objections)).toString();
+    }
+
+    /** Only a piece with a file that the finding names shows whether the request needs that change. If there is none, all pieces have to agree. */
+    private boolean isRequested() {
+        var named = stored().stream()
+                .filter(part -> pieces.files(new Piece(part.from(), part.to())).stream().anyMatch(finding::contains))
+                .toList();
+        return (named.isEmpty() ? stored() : named).stream()
+                .allMatch(part -> verdict(part).path("requested").asBoolean());
+    }
+
+    private static JsonNode verdict(Entry.Part part) {
+        return JsonValues.parse(part.notes()).orElseThrow();
     }
 
     private static String reason(List<JsonNode> verdicts) {
@@ -129,7 +146,7 @@ public final class PieceReview {
 
     private List<Call> plan(Piece unread, long maxChars) {
         int patchChars = pieces.patch().length();
-        if (unread.equals(new Piece(0, patchChars)) && patchChars <= OutputLimits.MAX_PATCH_CHARS) {
+        if (unread.equals(pieces.whole()) && patchChars <= OutputLimits.MAX_PATCH_CHARS) {
             var frame = shortened(forWhole, maxChars, patchChars);
             if (length(frame) + patchChars <= maxChars) {
                 return List.of(new Call(unread, filled(frame, unread), maxChars));

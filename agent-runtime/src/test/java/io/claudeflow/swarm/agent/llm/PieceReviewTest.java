@@ -37,6 +37,7 @@ class PieceReviewTest implements ListCalls.Host {
     private final List<String> answered = new CopyOnWriteArrayList<>();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private String request = "Fix it.";
+    private String finding = "";
     private int longestRequest = Integer.MAX_VALUE;
     private Consumer<String> beforeAnswer = _ -> {};
 
@@ -96,7 +97,7 @@ class PieceReviewTest implements ListCalls.Host {
 
     private String review(String patch, long maxChars) {
         var calls = new ListCalls(new Conversation(store, store.checkpoint), this, new JsonSchemas(), null, 5);
-        return new PieceReview(calls, patch, SCHEMA).run(maxChars, true);
+        return new PieceReview(calls, patch, finding, SCHEMA).run(maxChars, true);
     }
 
     private void assertEachLineWasReadOnce(String patch) {
@@ -132,6 +133,16 @@ class PieceReviewTest implements ListCalls.Host {
         assertTrue(PatchReview.hasReadWholePatch(result));
         assertEachLineWasReadOnce(patch);
         assertFalse(answered.stream().anyMatch(prompt -> prompt.contains("earlier piece")), "no file is divided");
+    }
+
+    @Test
+    void thePieceWithTheFileOfAFindingDecidesWhetherTheRequestNeedsIt() {
+        var patch = patch(3, 1_000);
+
+        finding = "the patch removes a test in f2";
+        assertTrue(review(patch, UNKNOWN_CONTEXT).contains("\"requested\":true"));
+        finding = "the patch removes a test in f1";
+        assertTrue(review(patch, UNKNOWN_CONTEXT).contains("\"requested\":false"));
     }
 
     @Test

@@ -39,7 +39,8 @@ record StepReview(ListCalls calls, RunFiles files, Map<String, String> parameter
                 maxChars = PieceReview.maxChars(prompt, e);
             }
         }
-        var review = new PieceReview(calls, fetched.orElse(inLedger), JsonValues.parse(schema).orElseThrow());
+        var review = new PieceReview(calls, fetched.orElse(inLedger), parameters.getOrDefault(PatchReview.FINDING, ""),
+                JsonValues.parse(schema).orElseThrow());
         return new ConversationLoop.Answered(review.run(maxChars, fetched.isPresent()));
     }
 }

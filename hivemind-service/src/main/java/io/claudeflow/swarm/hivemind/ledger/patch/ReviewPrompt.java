@@ -63,7 +63,7 @@ public final class ReviewPrompt {
         Optional.ofNullable(VoteSteps.baselineOutput(task)).ifPresent(text -> data.put("check before the patch", text));
         var removals = candidate == null ? "" : new Proofs(task).removals(candidate);
         if (!removals.isEmpty()) {
-            data.put("finding", removals);
+            data.put(PatchReview.FINDING, removals);
         }
         return spec.toBuilder()
                 .script(removals.isEmpty() ? PROMPT : PROMPT + ABOUT_REMOVALS)

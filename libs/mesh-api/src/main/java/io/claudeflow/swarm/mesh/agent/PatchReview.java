@@ -7,7 +7,9 @@ package io.claudeflow.swarm.mesh.agent;
 public final class PatchReview {
     /** The parameter of the review's step that has the patch. */
     public static final String PATCH = "patch";
-    /** Ends that parameter if the ledger has only a part of the patch. */
+    /** The parameter that says what the patch removes, skips or turns off. It is missing if the patch does none of that. */
+    public static final String FINDING = "finding";
+    /** Ends the parameter {@link #PATCH} if the ledger has only a part of the patch. */
     public static final String CUT = "\n[Parts of the patch are left out.]";
     /** The first field of the step's result, if the agent has fetched the whole patch and the model has read all of it. It is stored. */
     public static final String WHOLE_PATCH = "wholePatch";
