@@ -41,8 +41,8 @@ final class CheckInputs {
         var split = TestSplit.of(patch.since(continued));
         patch.before().clear();
         patch.after().clear();
-        var _ = patch.add(continued);
-        var _ = patch.add(split.tests());
+        patch.add(continued);
+        patch.add(split.tests());
         return split.paths();
     }
 

@@ -134,9 +134,9 @@ public final class RunFiles implements AutoCloseable {
             for (var archive : earlierChanges()) {
                 merge.add(archive.stepOption(), Changes.of(sources.stored(archive)));
             }
-            var _ = earlier.add(merge.changes());
+            earlier.add(merge.changes());
             if (isBaseline()) {
-                var _ = earlier.add(Changes.of(continued()));
+                earlier.add(Changes.of(continued()));
             } else if (key.path().startsWith(StepKey.INVALID)) {
                 CheckInputs.invalidate(earlier);
             } else if (key.path().startsWith(StepKey.PROOF)) {

@@ -1,8 +1,6 @@
 package io.claudeflow.swarm.workspace.files;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -58,24 +56,18 @@ public record Changes(NavigableMap<String, FileVersion> before, NavigableMap<Str
         after.compute(path, (_, _) -> same ? null : now);
     }
 
-    /** Adds changes that have ended later. Returns the paths whose change they overwrite without having seen it. */
-    public List<String> add(Changes later) throws IOException {
-        var conflicts = new ArrayList<String>();
+    /** Adds changes that began with the result of these changes. {@link StepMerge} and {@link LineMerge} merge changes that were made side by side. */
+    public void add(Changes later) throws IOException {
         for (var path : later.paths()) {
             boolean changed = before.containsKey(path) || after.containsKey(path);
-            if (changed && !FileVersion.same(after.get(path), later.before.get(path))
-                    && !FileVersion.same(after.get(path), later.after.get(path))) {
-                conflicts.add(path);
-            }
             put(path, (changed ? before : later.before).get(path), later.after.get(path));
         }
-        return conflicts;
     }
 
     /** What these changes add to earlier ones that began with the same files. */
     public Changes since(Changes earlier) throws IOException {
         var rest = new Changes(new TreeMap<>(earlier.after), new TreeMap<>(earlier.before));
-        var _ = rest.add(this);
+        rest.add(this);
         return rest;
     }
 

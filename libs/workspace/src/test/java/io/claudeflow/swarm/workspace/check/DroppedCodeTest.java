@@ -119,7 +119,7 @@ class DroppedCodeTest {
     @Test
     void codeThatMovesToAnotherFileIsNotDropped() throws IOException {
         var patch = Patches.of("a.py", "a = 1¶" + many(PYTHON), "a = 1¶# The functions are in b.py.¶");
-        var _ = patch.add(Patches.of("b.py", null, "import os¶" + many(PYTHON)));
+        patch.add(Patches.of("b.py", null, "import os¶" + many(PYTHON)));
 
         assertEquals(Optional.empty(), dropped(patch));
     }

@@ -17,7 +17,7 @@ final class Patches {
     }
 
     static Changes of(Changes first, Changes second) throws IOException {
-        var _ = first.add(second);
+        first.add(second);
         return first;
     }
 

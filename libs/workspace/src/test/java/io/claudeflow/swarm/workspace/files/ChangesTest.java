@@ -131,12 +131,10 @@ class ChangesTest {
     }
 
     @Test
-    void changesInSequenceAddUpAndThoseSideBySideConflict() throws IOException {
+    void changesInSequenceAddUp() throws IOException {
         var all = Changes.of(Map.of("a/f", file("1"), "b/f", file("2"), "b/scratch", file("x")));
-        assertEquals(List.of(),
-                all.add(Changes.of(Map.of("a/f", file("2"), "b/f", file("3"), "a/scratch", file("x")))));
+        all.add(Changes.of(Map.of("a/f", file("2"), "b/f", file("3"), "a/scratch", file("x"))));
         assertTrue(PatchHead.of(all, 999).text().matches("(?s)diff --git a/f b/f.*\n-1\n.*\n\\+3\n[^\n]*\n"));
-        assertEquals(List.of("f"), all.add(Changes.of(Map.of("a/f", file("1"), "b/f", file("4")))));
     }
 
     @Test
