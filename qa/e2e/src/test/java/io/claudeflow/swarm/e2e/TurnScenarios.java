@@ -79,7 +79,8 @@ abstract class TurnScenarios {
 
         terminal.ok(CHECK + "--apply")
                 .says("the reviewer objects: Line 8000 evades", "Proven:")
-                .doesNotSay("saw only a part");
+                .doesNotSay("saw only a part")
+                .doesNotSay("warning: review");
 
         var reviews = files.provider.served.stream()
                 .filter(ScriptedProvider.Turn::isReview)

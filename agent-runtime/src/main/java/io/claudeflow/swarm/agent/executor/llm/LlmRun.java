@@ -121,7 +121,8 @@ final class LlmRun implements StepRun {
                 return reused.get();
             }
             var end = converse(documents, lists);
-            if (end instanceof ConversationLoop.Answered(var text)) {
+            // The combined verdict of a review in pieces has more fields than the model's schema.
+            if (end instanceof ConversationLoop.Answered(var text) && !isReview()) {
                 sources.lookUp(text, step.work().getAnswer(), lists.doubts().and(brokenValues(text)));
             }
             return switch (end) {
@@ -159,6 +160,10 @@ final class LlmRun implements StepRun {
                 return ended(StepOutcome.End.FAILED, "a defect of the agent ended the step: " + e);
             });
         }
+    }
+
+    private boolean isReview() {
+        return files.step().startsWith(StepKey.REVIEW);
     }
 
     private Doubts brokenValues(String answer) {
@@ -229,7 +234,7 @@ final class LlmRun implements StepRun {
         conversation.all(Entry.Prompt.class).findFirst().ifPresent(this::began);
         var input = prompt.longInput();
         try {
-            if (files.step().startsWith(StepKey.REVIEW)) {
+            if (isReview()) {
                 return new StepReview(calls, files, request.parameters(), work.getAnswer()).run(prompt.whole(),
                         () -> converse(conversation, work, prompt.storable(prompt.whole(), true), null, true,
                                 ConversationLoop.CutPolicy.ASK_AGAIN));
