@@ -50,7 +50,8 @@ public record TaskCommands(CommandContext context) {
             @Parameters(paramLabel = "TASK", description = "Its name or its UID.") String task,
             @Option(names = {"-f", "--follow"}, description = "Keep printing until the task has ended.") boolean follow,
             @Option(names = "--prefix", description = "Each line behind its agent, attempt and item.") boolean prefix,
-            @Option(names = "--item", paramLabel = "ITEM", description = "Print only the output of this item, this subtask, or SUBTASK/ITEM.") @Nullable String item)
+            @Option(names = {"--item",
+                "--step"}, paramLabel = "ITEM", description = "Print only the output of this item, this subtask, SUBTASK/ITEM, or a step such as part/0.") @Nullable String item)
             throws InterruptedException {
         try (var api = where.api(context); var stored = new StoredLogs(api, () -> where.named(api, task))) {
             var log = TaskLog.of(api, where.namespace(api), context.terminal(), task, stored, item, prefix);
@@ -147,14 +148,20 @@ public record TaskCommands(CommandContext context) {
     @Command(name = "chat", description = "Print a task's conversations with its language model, and their usage.")
     void chat(@Mixin ServiceOptions where,
             @Parameters(paramLabel = "TASK", description = "Its name or its UID.") String name,
+            @Option(names = "--step", paramLabel = "NAME", description = "Print only the conversation of this step, such as candidate/0 or part/0.") @Nullable String step,
             @Option(names = {"-f", "--follow"}, description = "Keep printing until the task has ended.") boolean follow)
             throws InterruptedException {
         var printer = new ChatPrinter(context.terminal());
         try (var api = where.api(context); var task = where.task(api, name)) {
             while (true) {
                 var state = task.readAll();
-                state.conversations().forEach(printer::print);
+                var chosen = state.conversations().stream().filter(one -> step == null || one.isOf(step)).toList();
+                chosen.forEach(printer::print);
                 if (!follow || state.ended() || context.terminal().closed()) {
+                    if (chosen.isEmpty() && !state.conversations().isEmpty()) {
+                        throw new SwarmException(ErrorCode.NOT_FOUND, name + " has no conversation of " + step
+                                + "; 'swarm task items " + name + "' lists its steps");
+                    }
                     task.noteOnLateRows().ifPresent(context.terminal()::say);
                     if (!printer.printedAny() && task.noteOnLateRows().isEmpty()) {
                         context.terminal()

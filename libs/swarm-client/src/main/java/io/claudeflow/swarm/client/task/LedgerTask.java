@@ -35,7 +35,12 @@ public final class LedgerTask implements AutoCloseable {
     private final Map<String, String> parts = new HashMap<>();
 
     /** @param title names the task and the step */
-    public record Conversation(String id, String title, List<Entry> entries) {}
+    public record Conversation(String id, String title, List<Entry> entries) {
+        /** @param step the path of a step, or the name of a subtask */
+        public boolean isOf(String step) {
+            return id.endsWith("#" + step) || id.endsWith("#" + StepKey.SUB + step);
+        }
+    }
 
     /** @param task its status, with the fields of the HTTP API */
     public record State(JsonNode task, List<Conversation> conversations) {
