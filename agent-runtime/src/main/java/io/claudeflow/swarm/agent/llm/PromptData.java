@@ -14,7 +14,7 @@ public final class PromptData {
     /** The name of the first block that differs between the items of a subtask. */
     public static final String ITEM = "item";
     /** The name of the block that says what the candidates before this one have tried. */
-    public static final String EARLIER_CANDIDATES = "earlier candidates, whose changes are not in your files";
+    public static final String EARLIER_CANDIDATES = "earlier candidates";
     private static final Pattern BLOCK = Pattern.compile("(\\n\\n<data name=\"[^\\n]*\">\\n)(.*?)(\\n</data>)",
             Pattern.DOTALL);
     /** Less than this is of no use to a model. */
@@ -74,10 +74,11 @@ public final class PromptData {
         return blockNamed("result of baseline", text);
     }
 
+    /** The name may go on, because release 0.6.0 has stored a longer name for the block of the earlier candidates. */
     private static String blockNamed(String name, String text) {
         return BLOCK.matcher(text)
                 .results()
-                .filter(block -> block.group(1).contains(JsonText.quoted(name)))
+                .filter(block -> block.group(1).contains("\"" + name))
                 .map(MatchResult::group)
                 .findFirst()
                 .orElse("");

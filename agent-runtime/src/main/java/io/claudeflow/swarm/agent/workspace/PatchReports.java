@@ -1,7 +1,10 @@
 package io.claudeflow.swarm.agent.workspace;
 
 import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
+import io.claudeflow.swarm.mesh.agent.v1.Assign;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.Workspace;
 import io.claudeflow.swarm.workspace.check.DroppedCode;
 import io.claudeflow.swarm.workspace.check.RemovedFiles;
@@ -29,11 +32,27 @@ import java.util.Set;
  * @param request the task's prompt or script, and its parameters
  * @param merge the conflicts among the inputs. A patch is not blamed for what one side of the merge has
  */
-record PatchReports(RunOutput output, String baselineReport, String request, Conflicts merge) {
+record PatchReports(RunOutput output, String baselineReport, String request, Conflicts merge, TurnFiles turn) {
     private static final int MAX_NAMED = 3;
 
+    static PatchReports of(Assign assign, RunOutput output, TurnFiles turn) {
+        var baseline = assign.getInputsList()
+                .stream()
+                .filter(input -> input.getVariable().equals(AgentVariables.BASELINE) && input.getSaidCount() > 0)
+                .map(input -> input.getSaid(0).getText())
+                .findFirst();
+        return new PatchReports(output, baseline.orElse(""),
+                assign.getScript() + "\n" + String.join("\n", assign.getParametersMap().values()), Conflicts.NONE,
+                turn);
+    }
+
     PatchReports with(Conflicts conflicts) {
-        return new PatchReports(output, baselineReport, request, conflicts);
+        return new PatchReports(output, baselineReport, request, conflicts, turn);
+    }
+
+    /** A finding in the middle of a long output, which the report leaves out, counts like any other. */
+    private String wholeBaseline() throws IOException {
+        return baselineReport.isEmpty() ? "" : baselineReport + "\n" + turn.outputOf(StepKey.BASELINE).orElse("");
     }
 
     /**
@@ -66,7 +85,7 @@ record PatchReports(RunOutput output, String baselineReport, String request, Con
     /** Which code the patch drops although the task does not concern that code. It continues the words "the patch". */
     Optional<String> droppedCode(Changes patch) throws IOException {
         var file = merge.droppedFile(patch);
-        return file.isPresent() ? file : DroppedCode.in(merge.ownWork(patch), request + "\n" + baselineReport);
+        return file.isPresent() ? file : DroppedCode.in(merge.ownWork(patch), request + "\n" + wholeBaseline());
     }
 
     /** What only a run of the check can show is reported by the step that checks the patch. */
@@ -74,7 +93,7 @@ record PatchReports(RunOutput output, String baselineReport, String request, Con
         var tests = new TestChanges(patch);
         var weakening = tests.weakening();
         if (weakening.isEmpty()) {
-            weakening = RemovedFiles.first(patch, baselineReport);
+            weakening = RemovedFiles.first(patch, wholeBaseline());
         }
         if (weakening.isPresent()) {
             output.weakening(weakening.get());

@@ -3,7 +3,6 @@ package io.claudeflow.swarm.agent.workspace;
 import io.claudeflow.swarm.agent.artifact.ArchiveClient;
 import io.claudeflow.swarm.agent.artifact.RunArtifacts;
 import io.claudeflow.swarm.agent.output.RunOutput;
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
@@ -56,6 +55,7 @@ public final class RunFiles implements AutoCloseable {
     private final ItemRun items;
     private PatchReports reports;
     private final StepSecrets secrets;
+    private final TurnFiles turn;
     private final Changes earlier = new Changes();
     private List<String> droppedEdits = List.of();
     private NavigableMap<String, FileVersion> inputs = Collections.emptyNavigableMap();
@@ -72,15 +72,10 @@ public final class RunFiles implements AutoCloseable {
         isConversation = assign.hasLlm();
         secrets = new StepSecrets(key.taskUid(), isConversation || StepKey.isOfVote(key.path()), output);
         items = new ItemRun(assign, sources, memory, output);
+        turn = new TurnFiles(key.taskUid(), assign.getLlm(), memory, sources);
         artifactPaths = assign.getArtifactsList();
         artifacts = new RunArtifacts(memory, key, assign.getArtifactsList(), earlierSubtasks, output);
-        reports = new PatchReports(output, assign.getInputsList()
-                .stream()
-                .filter(input -> input.getVariable().equals(AgentVariables.BASELINE) && input.getSaidCount() > 0)
-                .map(input -> input.getSaid(0).getText())
-                .findFirst()
-                .orElse(""), assign.getScript() + "\n" + String.join("\n", assign.getParametersMap().values()),
-                Conflicts.NONE);
+        reports = PatchReports.of(assign, output, turn);
         if (key.path().equals(StepKey.BASELINE_AGAIN)) {
             output.repeatsStep();
         }
@@ -92,6 +87,10 @@ public final class RunFiles implements AutoCloseable {
 
     public StepSecrets secrets() {
         return secrets;
+    }
+
+    public TurnFiles turn() {
+        return turn;
     }
 
     public ItemRun items() {
@@ -324,14 +323,19 @@ public final class RunFiles implements AutoCloseable {
                 : changes.archive(), upload);
         var stored = upload.complete();
         output.stored(DataPiece.Kind.CHANGES, Objects.requireNonNull(stored.digest()), stored.bytes());
-        if (StepKey.makesPatch(key.path())) {
+        if (StepKey.makesPatch(key.path()) && !changes.sameAs(firstChanges())) {
             reports.describe(changes, Changes.of(continued()), protect, inputs.keySet());
         }
     }
 
-    /** Whether the copy has changes other than artifacts and those of {@link #continued}. */
+    /** The changes that a model's files begin with: those that an earlier turn has handed on, or else those of {@link #continued}. */
+    public Changes firstChanges() throws IOException {
+        return turn.handedOn().orElse(Changes.of(continued()));
+    }
+
+    /** Whether the copy has changes other than artifacts and {@link #firstChanges}. */
     public boolean hasNewChanges(WorkingCopy copy) throws IOException {
-        return !copy.changesWithout(artifacts.find(copy.folder().root())).sameAs(Changes.of(continued()));
+        return !copy.changesWithout(artifacts.find(copy.folder().root())).sameAs(firstChanges());
     }
 
     /** Which code of the inputs the copy has lost, although the task does not concern that code. It continues the words "the patch". */

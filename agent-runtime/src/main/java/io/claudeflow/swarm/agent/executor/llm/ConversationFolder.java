@@ -57,7 +57,7 @@ final class ConversationFolder implements Closeable {
         this.output = output;
         var last = conversation.folder();
         try {
-            restored = last == null ? Changes.of(files.continued()) : files.savedFolders().read(last);
+            restored = last == null ? files.firstChanges() : files.savedFolders().read(last);
         } catch (IOException e) {
             if (e.getCause() instanceof FileNotFoundException) {
                 throw new NoAnswerException("the files of the conversation are no longer in the shared memory");

@@ -286,34 +286,7 @@ final class LlmRun implements StepRun {
         var loop = new ConversationLoop(conversation, assignment,
                 model.with(attachment, files.items().isItem()), parts.schemas(), cuts);
         try {
-            while (true) {
-                var end = beforeTest == null
-                        ? loop.run(this::report)
-                        : loop.lastAnswer(beforeTest)
-                                .orElseThrow(() -> new NoAnswerException(
-                                        "the conversation no longer has the answer that had passed"));
-                try {
-                    if (end instanceof ConversationLoop.Answered) {
-                        if (work.getExpectsPatch() && beforeTest == null && work.getTestRequest().isEmpty()
-                                && !folder.hasNewChanges() && loop.remindOfPatch(this::report)) {
-                            continue;
-                        }
-                        if (beforeTest == null && folder.droppedCode()
-                                .filter(loss -> loop.askToRestore(request.mask().on(loss), this::report))
-                                .isPresent()) {
-                            continue;
-                        }
-                        folder.store();
-                    }
-                    return end;
-                } catch (ProtectedFileException e) {
-                    // Such a patch never reaches its check, so it would get no repair.
-                    if (!work.getChecked()
-                            || !loop.reject(request.mask().on(String.valueOf(e.getMessage())), this::report)) {
-                        throw e;
-                    }
-                }
-            }
+            return new FolderWork(loop, folder, work, request.mask(), listener.output(), this::report).run(beforeTest);
         } finally {
             loop.warnings().forEach(listener.output()::warn);
             if (loop.hurried()) {

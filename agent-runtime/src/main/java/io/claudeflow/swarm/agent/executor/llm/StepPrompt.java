@@ -241,7 +241,7 @@ final class StepPrompt {
         var plain = Prompts.of(Prompts.repeated(parts.model(), work.getRepetition()), type(), request.script(), blocks,
                 JsonValues.parse(work.getAnswer()).orElse(null),
                 work.getChecked() && work.getToolsList().contains(BuiltInTools.SHELL)
-                        ? Prompts.Work.ON_CODE
+                        ? work.getWideFailure() ? Prompts.Work.ON_WIDE_FAILURE : Prompts.Work.ON_CODE
                         : work.getToolsCount() > 0 ? Prompts.Work.WITH_TOOLS : Prompts.Work.WITHOUT_TOOLS);
         return withInstructions(plain);
     }

@@ -5,6 +5,7 @@ import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.text.ShortText;
+import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.check.Suspects;
@@ -89,6 +90,16 @@ final class CheckRun {
         if (!exit.succeeded() && (ofPatch || files.step().startsWith(StepKey.PROOF))) {
             reportTests(exit, ofPatch);
         }
+        boolean counts = ofPatch || files.step().equals(StepKey.BASELINE);
+        var whole = shown(exit);
+        var failed = counts && !exit.succeeded() ? new FailedCheck(files, output, whole) : null;
+        if (failed != null) {
+            failed.report();
+        } else if (counts && baseline) {
+            output.findings(new Findings(0, 0, List.of(), ""));
+        }
+        var transcript = "$ " + ShortText.of(request.script().strip(), MAX_SHOWN_SCRIPT) + "\n"
+                + ShownOutput.shortened(whole, () -> failed == null ? "" : failed.summary());
         boolean lacksNetwork = (baseline || ofPatch) && warnOfNetwork(exit);
         if (lacksNetwork) {
             output.found(TestFinding.CHECK_LACKS_NETWORK);
@@ -99,9 +110,9 @@ final class CheckRun {
             }
             return new StepOutcome(StepOutcome.End.SUCCEEDED, exit.stop() == null ? exit.code() : TIMED_OUT,
                     baseline
-                            ? reportBaseline(exit, duration)
+                            ? reportBaseline(exit, duration) + transcript
                             : "With the patch's tests and without its fix, the check " + verdict(exit) + ".\n"
-                                    + transcript(exit),
+                                    + transcript,
                     false, duration, "");
         }
         if (files.step().startsWith(StepKey.INVALID)) {
@@ -115,8 +126,11 @@ final class CheckRun {
         if (borrowing != null) {
             borrowing.warnOfOldBuilds(files.changedEarlier());
         }
-        if (outcome.end() == StepOutcome.End.SUCCEEDED) {
-            var weakening = probe.weakening(limit -> turns.run(program, limit), duration);
+        boolean hasFewerFindings = failed != null && !lacksNetwork && compareWithBaseline(failed, exit, turns);
+        if (outcome.end() == StepOutcome.End.SUCCEEDED || hasFewerFindings) {
+            var weakening = probe.weakening(limit -> turns.run(program, limit), duration,
+                    again -> again.succeeded() || failed != null && again.stop() == null
+                            && new FailedCheck(files, output, shown(again)).count() <= failed.count());
             if (weakening.isPresent() && commands.stopped() != null) {
                 return commands.unlessStopped(outcome);
             }
@@ -125,11 +139,25 @@ final class CheckRun {
         return exit.succeeded()
                 ? new StepOutcome(outcome.end(), outcome.exitCode(), outcome.value(), outcome.truncated(), duration,
                         outcome.message(), null, outcome.flaw())
-                : new StepOutcome(outcome.end(), outcome.exitCode(), "It " + verdict(exit) + ".\n" + transcript(exit),
+                : new StepOutcome(outcome.end(), outcome.exitCode(), "It " + verdict(exit) + ".\n" + transcript,
                         false, duration, outcome.message());
     }
 
-    /** What a baseline or a proof has shown. */
+    /** Reports why the count of findings may be too low. Returns whether the check has run to its end, with fewer findings than the baseline. */
+    private boolean compareWithBaseline(FailedCheck failed, StepCommands.Exit exit, CheckTurns turns)
+            throws IOException {
+        if (finding(exit, turns) == TestFinding.CHECK_DISTURBED) {
+            output.found(TestFinding.CHECK_DISTURBED);
+            return false;
+        }
+        var change = failed.sinceBaseline();
+        if (change == FailedCheck.Change.VANISHED || change == FailedCheck.Change.UNKNOWN) {
+            output.found(TestFinding.FINDINGS_VANISHED);
+        }
+        return change == FailedCheck.Change.FEWER || change == FailedCheck.Change.VANISHED;
+    }
+
+    /** What a run of the check has shown. */
     private TestFinding finding(StepCommands.Exit exit, CheckTurns turns) throws IOException {
         if (exit.succeeded()) {
             return TestFinding.CHECK_PASSED;
@@ -212,7 +240,7 @@ final class CheckRun {
         return missing;
     }
 
-    /** The text for the user and the models. Its first line says how the check has ended. */
+    /** The first line of the text for the user and the models. */
     private String reportBaseline(StepCommands.Exit exit, Duration duration) throws IOException {
         if (exit.stop() == null && files.step().equals(StepKey.BASELINE)) {
             environment.baselineEnded();
@@ -221,7 +249,7 @@ final class CheckRun {
                 + (exit.stop() == null && duration.compareTo(SLOW_CHECK) > 0
                         ? " It took " + duration.toSeconds() + " s."
                         : "")
-                + "\n" + transcript(exit);
+                + "\n";
     }
 
     private static String verdict(StepCommands.Exit exit) {
@@ -230,9 +258,8 @@ final class CheckRun {
                 : exit.code() == 0 ? "passes" : "fails with exit code " + exit.code();
     }
 
-    /** The check's command and its output. */
-    private String transcript(StepCommands.Exit exit) {
-        return "$ " + ShortText.of(request.script().strip(), MAX_SHOWN_SCRIPT) + "\n"
-                + new ShownOutput(launch.folder(), environment.work(), request.mask()).ofCheck(exit.output());
+    private String shown(StepCommands.Exit exit) {
+        return new ShownOutput(launch.folder(), environment.work(), request.mask().and(output.mask()))
+                .ofCheck(exit.output());
     }
 }

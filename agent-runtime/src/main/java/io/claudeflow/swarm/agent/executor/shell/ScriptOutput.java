@@ -2,6 +2,7 @@ package io.claudeflow.swarm.agent.executor.shell;
 
 import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.result.InlineResult;
+import io.claudeflow.swarm.agent.workspace.TurnFiles;
 import io.claudeflow.swarm.kit.text.CauseLines;
 import io.claudeflow.swarm.kit.text.TerminalText;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class ScriptOutput {
             .compile("(?i)(?<!mail )address (already )?in use|\\bport \\d+ .{0,12}in use|ADDRINUSE|BindException");
 
     private final StepListener listener;
+    private final int maxHeadChars;
     private final BoundedResult result = new BoundedResult();
     private final StringBuilder head = new StringBuilder();
     private final StringBuilder tail = new StringBuilder();
@@ -29,7 +31,13 @@ final class ScriptOutput {
     private String lastErrorLine = "";
 
     ScriptOutput(StepListener listener) {
+        this(listener, false);
+    }
+
+    /** @param ofCheck whether it keeps enough for {@link #whole} */
+    ScriptOutput(StepListener listener, boolean ofCheck) {
         this.listener = listener;
+        maxHeadChars = ofCheck ? TurnFiles.MAX_OUTPUT_CHARS : HEAD_CHARS;
     }
 
     void standardOutput(List<LineSplitter.Piece> pieces) {
@@ -84,7 +92,7 @@ final class ScriptOutput {
                         && PORT_IN_USE.matcher(line).find());
         if (tail.length() > TAIL_CHARS) {
             int end = tail.offsetByCodePoints(tail.length() - TAIL_CHARS, 1);
-            head.append(tail, 0, Math.min(end, HEAD_CHARS - head.length()));
+            head.append(tail, 0, Math.min(end, maxHeadChars - head.length()));
             tail.delete(0, end);
         }
     }
@@ -96,7 +104,13 @@ final class ScriptOutput {
 
     /** The beginning and the end of both streams, to search them for the cause of a failure. */
     synchronized String excerpt() {
-        return TerminalText.of(head + (head.length() == HEAD_CHARS ? "\n" : "") + tail);
+        return TerminalText.of((isComplete() ? head : head.substring(0, HEAD_CHARS) + "\n").toString() + tail);
+    }
+
+    /** Both streams of a check. Only an output of millions of characters loses a part. */
+    synchronized String whole() {
+        return head + (head.length() == maxHeadChars ? "\n[... a part of the output is too long to be kept ...]\n" : "")
+                + tail;
     }
 
     /** Whether {@link #excerpt} has all of the output. */

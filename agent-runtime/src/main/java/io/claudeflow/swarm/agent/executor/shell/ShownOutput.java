@@ -9,6 +9,7 @@ import io.claudeflow.swarm.workspace.files.Folder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * What a model gets of a command's output: the text that a terminal would show, with short paths and with marked cuts.
@@ -29,12 +30,20 @@ record ShownOutput(StepFolder folder, Path work, SecretMask mask) {
         return work.startsWith(folder.root()) ? text.replace(work + "/", "./") : text;
     }
 
-    /** The beginning and the end of a check's output. */
+    /** The whole output of a check. */
     String ofCheck(ScriptOutput output) {
-        var text = plain(output.excerpt()).replace(work + "/", "./").strip();
-        return TerminalText.cut(text, MAX_CHECK_CHARS)
-                .map(cut -> cut.with("the middle of the output is left out; run the check to see it"))
-                .orElse(text);
+        return plain(output.whole()).replace(work + "/", "./").strip();
+    }
+
+    /**
+     * The beginning and the end of a check's output.
+     *
+     * @param summary stands for the middle; it may be empty
+     */
+    static String shortened(String whole, Supplier<String> summary) {
+        return TerminalText.cut(whole, MAX_CHECK_CHARS)
+                .map(cut -> cut.with(("the middle of the output is left out. " + summary.get()).strip()))
+                .orElse(whole);
     }
 
     /**

@@ -143,7 +143,9 @@ final class StepCommands {
     /** The same with a limit that ends the program only once the condition is true. */
     Exit run(Launch launch, String name, List<String> program, @Nullable Duration limit, BooleanSupplier enforced)
             throws IOException, InterruptedException {
-        var output = new ScriptOutput(listener);
+        var files = request.inputs().files();
+        boolean ofCheck = files != null && files.isCheck();
+        var output = new ScriptOutput(listener, ofCheck);
         var started = start(launch, program, false);
         var process = started.main();
         var out = OutputReader.start(process.getInputStream(), request.mask(), output::standardOutput);
@@ -162,8 +164,7 @@ final class StepCommands {
         if (strays > 0 && why == null) {
             var sentence = "the " + name + " left " + strays + " processes behind; they were ended";
             // Build tools leave their daemons, and a check has no use for these once it has its exit code.
-            var files = request.inputs().files();
-            if (files != null && files.isCheck()) {
+            if (ofCheck) {
                 say(sentence);
             } else {
                 listener.output().warn(sentence);

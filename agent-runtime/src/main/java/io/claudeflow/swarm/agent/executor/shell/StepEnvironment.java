@@ -242,6 +242,11 @@ final class StepEnvironment implements Closeable {
             files.writePatch(patch);
             variables.put(AgentVariables.PATCH, patch.toString());
         }
+        var checkOutput = files == null ? Optional.<String>empty() : files.turn().outputForModel();
+        if (checkOutput.isPresent()) {
+            variables.put(AgentVariables.CHECK_OUTPUT,
+                    Files.writeString(folder.root().resolve("check-output.txt"), checkOutput.get() + "\n").toString());
+        }
         return variables;
     }
 

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.hivemind.ledger.llm.Pause;
 import io.claudeflow.swarm.hivemind.ledger.patch.Division;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
+import io.claudeflow.swarm.hivemind.ledger.patch.Progress;
 import io.claudeflow.swarm.hivemind.ledger.patch.Proofs;
 import io.claudeflow.swarm.hivemind.ledger.patch.Repairs;
 import io.claudeflow.swarm.hivemind.ledger.patch.ReviewPrompt;
@@ -52,6 +53,10 @@ final class LlmAssignments {
                 .setExpectsPatch(PatchSettings.expectsPatch(task) && !reviews && !isPart)
                 .setRepetition(StepModels.repetition(task, step.path()))
                 .setCheckReport(report)
+                .setBeginsWith(Progress.handedOn(task, step.path()).map(Step::path).orElse(""))
+                .setFailedCheck(Progress.failedCheck(task, step).orElse(""))
+                .setWideFailure(Progress.isWideFailure(task))
+                .setKeepsUnfinished(Progress.handsFilesOn(task) && !reviews)
                 .setProves(Proofs.areSought(task) && !reviews && !isPart)
                 .setTestRequest(Repairs.testRequest(step).orElse(""))
                 .setWithdrawsTest(Repairs.withdrawsTest(step))

@@ -47,6 +47,11 @@ public final class OlderVotes {
         return VoteSteps.tests(candidate).droppedCode() == null;
     }
 
+    /** Up to release 0.6.0, no baseline reported findings, and with requireProof every candidate had its turn until a patch was proven. */
+    static boolean lacksFindings(Task task) {
+        return Division.findings(task).isEmpty();
+    }
+
     /** Without the proof, a patch's rank is known as soon as it has passed, so the options are always the finalists. */
     static List<Question.Option> rankWithoutProof(Task task, List<Question.Option> earlier, Question.Option patch) {
         var options = new TreeSet<>(Patches.TIE_ORDER);

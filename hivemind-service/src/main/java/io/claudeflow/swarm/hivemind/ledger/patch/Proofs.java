@@ -190,7 +190,8 @@ public final class Proofs {
             case ONLY_TESTS -> new Verdict(patch, ProofReason.ONLY_TESTS);
             case INSEPARABLE_TESTS -> new Verdict(patch, ProofReason.INSEPARABLE_TESTS);
             case TESTS_AND_FIX -> verdictOfRun(patch);
-            case UNKNOWN, CHECK_PASSED, CHECK_FAILED, CHECK_DISTURBED, CHECK_LACKS_DEPENDENCY, CHECK_LACKS_NETWORK ->
+            case UNKNOWN, CHECK_PASSED, CHECK_FAILED, CHECK_DISTURBED, CHECK_LACKS_DEPENDENCY, CHECK_LACKS_NETWORK,
+                    FINDINGS_VANISHED ->
                 inconclusive(patch, "the candidate", candidate);
         };
     }

@@ -54,6 +54,10 @@ public final class ReviewPrompt {
         if (!path.startsWith(StepKey.REVIEW)) {
             return StepKey.isOfDivision(path) ? DivisionPrompts.completed(spec, task, path) : spec;
         }
+        var ofProgress = ProgressReview.specAt(task, path);
+        if (ofProgress.isPresent()) {
+            return ofProgress.get();
+        }
         var data = new HashMap<String, String>();
         data.put("request", Excerpts.head(request(task), MAX_REQUEST_BYTES));
         var candidate = task.step(StepKey.CANDIDATE + path.substring(StepKey.REVIEW.length()));

@@ -36,27 +36,39 @@ public final class TurnReports {
         } else if (verdict != null) {
             why = verdict.summary();
         } else if (check != null) {
-            why = "its patch has failed the check";
+            why = "its patch has failed the check" + Progress.clause(task, candidate);
         } else {
             why = "it has failed: " + Optional.ofNullable(candidate.end()).map(Step.End::message).orElse("");
         }
         return Excerpts.line(why, MAX_REASON_BYTES);
     }
 
-    /** What a candidate learns of those before it, in at most 2 KiB for each. Empty: it is the first, or the candidates work at once. */
+    /** What a candidate learns of those before it, in at most 2 KiB for each, and whose changes its files have. Empty: it is the first, or the candidates work at once. */
     public static Optional<String> notesFor(Task task, String path) {
         if (!PatchSettings.takesTurns(task) || !path.startsWith(StepKey.CANDIDATE)) {
             return Optional.empty();
         }
         var proofs = new Proofs(task);
+        var handOver = Progress.handedOn(task, path).map(from -> handOver(task, from));
         return Turns.begun(task)
                 .stream()
                 .filter(step -> VoteSteps.number(step.path()) < VoteSteps.number(path) && step.hasCompleted())
-                .map(step -> Excerpts.head(note(task, step, proofs), MAX_NOTE_BYTES - 2))
-                .reduce((earlier, later) -> earlier + "\n\n" + later);
+                .map(step -> Excerpts.head(note(task, step, proofs, handOver.isPresent()), MAX_NOTE_BYTES - 2))
+                .reduce((earlier, later) -> earlier + "\n\n" + later)
+                .map(notes -> notes + handOver.map(text -> "\n\n" + text).orElse(""));
     }
 
-    private static String note(Task task, Step candidate, Proofs proofs) {
+    private static String handOver(Task task, Step from) {
+        var check = VoteSteps.check(task, from);
+        return "Your files already have the changes of attempt " + (VoteSteps.number(from.path()) + 1)
+                + ", and git diff shows them. You may keep, correct or undo each of them, and those that you keep are part of your patch."
+                + (check == null || check.hasCompleted()
+                        ? ""
+                        : " This is how the check ends with your files now, unlike the result of the baseline. "
+                                + check.resultOrEmpty());
+    }
+
+    private static String note(Task task, Step candidate, Proofs proofs, boolean handsOn) {
         var heading = "Attempt " + (VoteSteps.number(candidate.path()) + 1);
         var output = candidate.finalOutput();
         if (output == null || output.patchBytes() == 0) {
@@ -68,7 +80,7 @@ public final class TurnReports {
                 .collect(Collectors.joining(", "));
         var check = VoteSteps.check(task, candidate);
         return heading + " has changed " + Excerpts.head(files, MAX_FILES_BYTES)
-                + ". Your files do not have these changes."
+                + (handsOn ? "." : ". Your files do not have these changes.")
                 + "\nIt did not count, because " + whyNot(task, candidate, proofs) + "."
                 + (check == null || check.hasCompleted()
                         ? ""

@@ -39,10 +39,12 @@ final class Turns {
     /** The path of the review that has to begin now. Equal patches share one. */
     Optional<String> missingReview() {
         var present = begun(task).getLast();
-        return Optional.ofNullable(proofs.verdicts().get(present.path()))
-                .filter(verdict -> PatchSettings.wantsReview(task) && verdict.review() == null
-                        && couldBeTrusted(present, verdict))
-                .map(_ -> VoteSteps.pathOf(StepKey.REVIEW, present.path()));
+        var verdict = proofs.verdicts().get(present.path());
+        boolean needed = verdict == null
+                ? Progress.needsReview(task, present)
+                : verdict.review() == null && couldBeTrusted(present, verdict);
+        return Optional.of(VoteSteps.pathOf(StepKey.REVIEW, present.path()))
+                .filter(_ -> needed && PatchSettings.wantsReview(task));
     }
 
     /** A task that only has to make its check pass may need a removal of code, but it never asks for a weaker check. */
@@ -74,9 +76,18 @@ final class Turns {
     private boolean endsVote(String candidate) {
         var verdict = proofs.verdicts().get(candidate);
         if (PatchSettings.requiresProof(task)) {
-            return VoteSteps.isFlaky(task) || proofs.isProven(candidate);
+            // A fix that has to change existing tests can never be proven, so a further candidate would only repeat it.
+            return VoteSteps.isFlaky(task) || proofs.isProven(candidate)
+                    || verdict != null && !OlderVotes.lacksFindings(task)
+                            && (verdict.reason() == ProofReason.CORRECTS_TESTS
+                                    || verdict.reason() == ProofReason.AS_REQUESTED)
+                            && isGoodEnough(candidate, verdict);
         }
-        if (verdict == null || verdict.isDisputed()) {
+        return verdict != null && isGoodEnough(candidate, verdict);
+    }
+
+    private boolean isGoodEnough(String candidate, Verdict verdict) {
+        if (verdict.isDisputed()) {
             return false;
         }
         boolean last = StepModels.isLast(task, candidate);

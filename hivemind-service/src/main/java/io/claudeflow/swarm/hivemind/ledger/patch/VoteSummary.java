@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
-import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.task.StepSummary;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -15,7 +14,6 @@ import io.claudeflow.swarm.voting.DecisionTransitions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param inTurn true if the candidates take turns, so that those whose turn has not come are missing; otherwise null
  * @param findings the number of lines in the baseline's output that name a file of the inputs
  * @param filesWithFindings the number of files that these lines name
+ * @param unfinished the best patch of a task that has ended without a winner
  */
 public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @Nullable String reason,
         @Nullable String baseline, @Nullable String proofOutput, @Nullable Boolean inTurn,
-        @Nullable Integer findings, @Nullable Integer filesWithFindings) {
+        @Nullable Integer findings, @Nullable Integer filesWithFindings, @Nullable UnfinishedPatch unfinished) {
     private static final int MAX_ANSWER_BYTES = 4 << 10;
     private static final int MAX_QUOTED_BYTES = 700;
 
@@ -45,7 +44,7 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
      * @param model null if the task names no models
      * @param answer what it has said instead of changing a file; null if it has changed one, or has not ended
      * @param whyNot why it did not count, if the candidates take turns and its turn is over; it continues the word "because"
-     * @param reviewer the model that reviews or has reviewed its patch, or an empty text for the agent's own; null if no review has begun
+     * @param reviewer the model that reviews or has reviewed its patch, or an empty text for the agent's own; null if it has not passed, or no review has begun
      * @param findings the number of findings in the output of its last check, if that has failed
      */
     public record Candidate(String name, @Nullable String agent, long patchBytes, @Nullable String check,
@@ -59,18 +58,15 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
         var passed = all.stream().filter(step -> VoteSteps.hasPassed(task, step)).toList();
         var winner = passed.stream().filter(step -> hasWon(task, step)).findFirst();
         var proofs = new Proofs(task);
-        var findings = findings(VoteSteps.current(task, StepKey.BASELINE));
+        var findings = Progress.findings(VoteSteps.current(task, StepKey.BASELINE));
         return new VoteSummary(all.stream().map(step -> candidate(task, step, proofs)).toList(),
                 winner.map(Step::path).orElse(null),
                 winner.map(step -> reason(task, step, passed, proofs, decision)).orElse(null),
                 VoteSteps.baselineOutput(task),
                 winner.map(proofs::output).filter(text -> !text.isEmpty()).orElse(null),
                 PatchSettings.takesTurns(task) ? Boolean.TRUE : null,
-                findings.map(Findings::count).orElse(null), findings.map(Findings::files).orElse(null));
-    }
-
-    private static Optional<Findings> findings(@Nullable Step check) {
-        return Optional.ofNullable(check).map(Step::finalOutput).map(StepOutput::findings);
+                findings.map(Findings::count).orElse(null), findings.map(Findings::files).orElse(null),
+                UnfinishedPatch.of(task));
     }
 
     /** The evidence for the description of a pull request. */
@@ -167,8 +163,8 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
                 proofs.of(step.path()), model.isEmpty() ? null : model,
                 VoteSteps.hasGivenUp(task, step) ? Excerpts.head(step.resultOrEmpty(), MAX_ANSWER_BYTES) : null,
                 isOver(task, step) && !step.isChosen() ? TurnReports.whyNot(task, step, proofs) : null,
-                VoteSteps.current(task, review) == null ? null : StepModels.of(task, review),
-                findings(check).map(Findings::count).orElse(null));
+                !passed || VoteSteps.current(task, review) == null ? null : StepModels.of(task, review),
+                Progress.findings(check).map(Findings::count).orElse(null));
     }
 
     /** Whether a candidate has had its turn. */

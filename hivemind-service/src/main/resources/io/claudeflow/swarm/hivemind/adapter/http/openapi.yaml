@@ -1899,6 +1899,16 @@ components:
             inTurn: {type: boolean, description: "Whether the candidates take turns. Those whose turn has not come are not listed."}
             findings: {type: integer, description: "If the baseline has failed, the lines of its output that name a file of the inputs."}
             filesWithFindings: {type: integer, description: The files that these lines name.}
+            unfinished:
+              type: object
+              description: The best patch of a task that has ended without a winner. The check fails with it, but has fewer findings.
+              required: [candidate, findingsBefore, findings, output]
+              properties:
+                candidate: {type: string}
+                findingsBefore: {type: integer, description: "How many lines of the baseline's output report a failure in an input file."}
+                findings: {type: integer, description: The same count with the patch.}
+                output: {type: string, description: "How the check has ended with the patch, with its output."}
+                doubt: {type: string, description: Why the count may be too low.}
         division: {$ref: '#/components/schemas/Division'}
         proof: {$ref: '#/components/schemas/Proof'}
         warnings: {type: array, items: {type: string}, description: "What was cut, dropped, masked or ignored."}

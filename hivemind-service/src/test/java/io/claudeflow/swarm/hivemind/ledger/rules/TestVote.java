@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Plays the agents of one vote on patches with all features of this release. */
 final class TestVote {
     private final TestLedger ledger = new TestLedger();
+    private @Nullable Findings findings;
 
     TestVote(Map<String, String> settings, List<String> models, Map<String, String> parameters) {
         var spec = TaskSpec.builder()
@@ -99,6 +100,12 @@ final class TestVote {
 
     static StepOutput.Tests found(TestFinding finding) {
         return new StepOutput.Tests(finding, List.of("test_a.py"), "", "", "", "", null);
+    }
+
+    /** All further runs of the check report so many findings in one file. */
+    TestVote finds(int count) {
+        findings = new Findings(count, 1, List.of(), "");
+        return this;
     }
 
     /** Runs the baseline, and once more if the ledger asks for that. */
@@ -202,13 +209,14 @@ final class TestVote {
         return key;
     }
 
-    private static StepOutput output(StepKey key, int bytes, String changedTest, StepOutput.Tests tests) {
-        return Fixtures.stepOutput(key.attempt(), 0,
+    private StepOutput output(StepKey key, int bytes, String changedTest, StepOutput.Tests tests) {
+        var output = Fixtures.stepOutput(key.attempt(), 0,
                 bytes == 0
                         ? List.of()
                         : List.of(new DataPiece(DataPiece.Kind.CHANGES, key.path(), key.attempt(), "d" + bytes, bytes)),
                 List.of(), "", "", List.of(), List.of(), bytes == 0 ? "" : "diff --git a/cart.py b/cart.py\n+12\n",
                 bytes,
                 changedTest, false, tests);
+        return key.path().startsWith(StepKey.CHECK) ? with(output, findings, List.of()) : output;
     }
 }

@@ -31,7 +31,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
     private static final int MAX_CANDIDATES = 101;
     /** In dollars. This amount is the default of mini-swe-agent too. */
     private static final BigDecimal DEFAULT_COST = BigDecimal.valueOf(3);
-    private static final String DEFAULT_PROMPT = "Make the failing check pass\n\nFind the cause, and fix it with a small change. Do not skip or remove tests, and change what a test expects only if that is wrong.";
+    private static final String DEFAULT_PROMPT = "Make the failing check pass\n\nFind the cause, and fix it. Do not skip or remove tests, and change what a test expects only if that is wrong.";
     private static final String MERGE_PROMPT = "Finish the %s that has stopped\n\nResolve each conflict so that the changes of both sides are kept, as far as they fit together, and make the check pass. What one side has removed or replaced may go.";
 
     public FixRequest {

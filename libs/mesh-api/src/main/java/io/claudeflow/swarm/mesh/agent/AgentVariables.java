@@ -63,6 +63,8 @@ public final class AgentVariables {
     public static final String ANSWER = "ANSWER";
     /** For a candidate: the check's command, and how it has ended on the unchanged inputs. */
     public static final String BASELINE = "SWARM_BASELINE";
+    /** In the shell of a model that works on a failed check: the file with that check's whole output. */
+    public static final String CHECK_OUTPUT = "SWARM_CHECK_OUTPUT";
     /** For a candidate that takes its turn after others: what each of them has concluded and changed, and why that did not count. */
     public static final String EARLIER_CANDIDATES = "SWARM_EARLIER_CANDIDATES";
     /** In a script of a subtask with items: the item of this run. */

@@ -20,12 +20,14 @@ public enum TestFinding {
     CHECK_PASSED,
     /** A baseline or a proof has run to its end, and has failed. */
     CHECK_FAILED,
-    /** A baseline or a proof has timed out, was killed, or has met a port that was in use. */
+    /** A run of the check has timed out, was killed, or has met a port that was in use. */
     CHECK_DISTURBED,
     /** A baseline has failed, and names a hidden file, a hidden variable or a missing dependency. */
     CHECK_LACKS_DEPENDENCY,
     /** A baseline or the check of a patch has failed, and seems to need the network, about which its task says nothing. */
-    CHECK_LACKS_NETWORK;
+    CHECK_LACKS_NETWORK,
+    /** The check of a patch has failed with fewer findings than the baseline, but the checker may have stopped early. */
+    FINDINGS_VANISHED;
 
     /** Whether the check has run to its end, and has failed. */
     public boolean isFailure() {
