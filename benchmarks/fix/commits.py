@@ -71,7 +71,7 @@ class Project:
         folder.mkdir(parents=True)
         source = ["--git-dir", str(self.history), "--work-tree", "."]
         git(folder, *source, "read-tree", commit.id)
-        if not fixed:
+        if commit.fix and not fixed:
             git(folder, *source, "reset", "-q", f"{commit.id}^", "--", *commit.fix)
         git(folder, *source, "checkout-index", "--all")
         git(folder, "init", "-q", "--initial-branch=main")
@@ -102,11 +102,14 @@ class Project:
             return False
 
     def apply(self, commit: Commit, patch: Path, folder: Path) -> None:
-        """Leaves out the patch's changes to the tests and to what runs them, unless the real fix has changed that file too."""
+        """Leaves out the patch's changes to protected files, unless the real fix has changed that file too."""
         git(folder, "apply", "--index", patch)
-        scripts = {os.path.normpath(word) for word in re.split(r"[\s;&|'\"]+", self.check)}
         changed = paths(git(folder, "diff", "--cached", "--name-only", "--no-renames", "-z"))
-        ignored = [path for path in changed if path not in commit.fix
-                   and (TEST.search(path) or RUNNER_SETTINGS.fullmatch(PurePosixPath(path).name) or path in scripts)]
+        ignored = [path for path in changed if path not in commit.fix and self.protects(path)]
         if ignored:
             git(folder, "restore", "--source=HEAD", "--staged", "--worktree", "--", *ignored)
+
+    def protects(self, path: str) -> bool:
+        """Whether the file is a test, or runs the tests."""
+        scripts = {os.path.normpath(word) for word in re.split(r"[\s;&|'\"]+", self.check)}
+        return bool(TEST.search(path) or RUNNER_SETTINGS.fullmatch(PurePosixPath(path).name) or path in scripts)

@@ -1,4 +1,4 @@
-"""Lets the swarm or mini-swe-agent work on one commit. Both continue an attempt that was interrupted."""
+"""Lets the swarm or mini-swe-agent work on one failing check. Both continue an attempt that was interrupted."""
 import json
 import os
 import shutil
@@ -58,6 +58,8 @@ class Work:
     calls: int
     cost: float
     ending: str
+    input_tokens: int
+    output_tokens: int
 
 
 @dataclass(frozen=True)
@@ -65,7 +67,8 @@ class Swarm:
     swarm: LocalSwarm
     project: Project
     models: list[Model]
-    max_cost: float
+    max_cost: float | None
+    options: tuple[str, ...] = ()
 
     def setup(self) -> list[str]:
         return [f"--setup={self.project.setup}"] if self.project.setup else []
@@ -100,7 +103,8 @@ class Swarm:
         else:
             self.project.export(attempt.commit, attempt.project)
             models = [option for model in self.models for option in (f"--model={model.name}", *model.options())]
-            command = [*self.swarm.command("fix", *models, f"--max-cost={self.max_cost}", *self.setup()), "--", self.project.check]
+            limit = [f"--max-cost={self.max_cost}"] if self.max_cost else []
+            command = [*self.swarm.command("fix", *models, *limit, *self.setup(), *self.options), "--", self.project.check]
         logged(command, attempt.project, attempt.log, tick=attempt.tick)
         task = self.task(attempt)
         status = task.get("status", {}) if task else {}
@@ -113,7 +117,7 @@ class Swarm:
         logged(self.swarm.command("task", "chat", name), attempt.project, attempt.folder / "conversations")
         patch = output(self.swarm.command("task", "diff", name), attempt.project) if status["phase"] == "Completed" else b""
         ending = status.get("proof", {}).get("reason") or status.get("reason") or status["phase"]
-        return Work(patch, usage.get("calls", 0), usage.get("cost", 0), ending)
+        return Work(patch, usage.get("calls", 0), usage.get("cost", 0), ending, usage.get("inputTokens", 0), usage.get("outputTokens", 0))
 
 
 @dataclass(frozen=True)
@@ -121,11 +125,13 @@ class Peer:
     program: str
     project: Project
     model: Model
-    max_cost: float
+    max_cost: float | None
+    task: str = PEER_TASK
 
     def settings(self, python_path: str) -> dict[str, object]:
         name = f"openai/{self.model.name}" if self.model.endpoint else self.model.name.replace("ollama/", "ollama_chat/", 1)
-        return {"agent": {"agent_class": "mini_extensions.Agent", "cost_limit": self.max_cost, "step_limit": TURNS},
+        limit = {"cost_limit": self.max_cost} if self.max_cost else {}
+        return {"agent": {"agent_class": "mini_extensions.Agent", **limit, "step_limit": TURNS},
                 "model": {"model_class": "mini_extensions.Model", "model_name": name, "price": self.model.price,
                           "model_kwargs": {"api_base": self.model.endpoint} if self.model.endpoint else {}},
                 "environment": {"timeout": COMMAND_SECONDS, "env": {"PYTHONPATH": python_path}}}
@@ -147,7 +153,7 @@ class Peer:
         variables = self.variables(attempt) | self.set_up(attempt, first=not conversation.exists())
         (attempt.folder / "mini.yaml").write_text(json.dumps(self.settings(variables.get("PYTHONPATH", ""))))
         command: list[str | Path] = [self.program, "-c", "mini.yaml", "-c", attempt.folder / "mini.yaml", "--output", conversation,
-                                     "--task", PEER_TASK.format(self.project.check)]
+                                     "--task", self.task.format(self.project.check)]
         variables["PYTHONPATH"] = str(Path(__file__).resolve().parent)
         if logged(command, attempt.project, attempt.log, variables, attempt.tick):
             # A conversation that is too long is the peer's own failure. Other errors, such as a wrong key, say nothing about it.
@@ -175,6 +181,9 @@ class Peer:
 
     def collect(self, attempt: Attempt, conversation: Path) -> Work:
         self.git(attempt, "add", "--all")
-        info = json.loads(conversation.read_text())["info"]
+        stored = json.loads(conversation.read_text())
+        info = stored["info"]
+        usages = [message["extra"]["response"]["usage"] for message in stored["messages"] if "response" in message.get("extra", {})]
         patch = self.git(attempt, "diff", "--cached", "--binary")
-        return Work(patch, info["answers"], info["model_stats"]["instance_cost"], info["exit_status"])
+        return Work(patch, info["answers"], info["model_stats"]["instance_cost"], info["exit_status"],
+                    sum(usage["prompt_tokens"] for usage in usages), sum(usage["completion_tokens"] for usage in usages))

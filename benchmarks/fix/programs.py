@@ -1,5 +1,6 @@
 """Runs the programs of the benchmarks: git, a project's scripts, and a local swarm."""
 import os
+import re
 import signal
 import subprocess
 import time
@@ -65,6 +66,19 @@ class LocalSwarm:
 
     def output(self, *arguments: str | Path) -> bytes:
         return output(self.command(*arguments), self.data)
+
+    def memory(self) -> int:
+        """The resident bytes of the swarm's JVM and of all processes below it, such as Redis. It needs Linux."""
+        pids = re.findall(r"^pid=(\d+)", (self.data / "run.properties").read_text(), re.MULTILINE)
+        total = 0
+        while pids:
+            process = Path("/proc", pids.pop())
+            with suppress(FileNotFoundError, ProcessLookupError):
+                total += int((process / "statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
+            for children in process.glob("task/*/children"):
+                with suppress(FileNotFoundError, ProcessLookupError):
+                    pids += children.read_text().split()
+        return total
 
     @contextmanager
     def running(self, manifest: Path = CHECKOUT / "examples" / "small-cluster.yaml") -> Iterator["LocalSwarm"]:
