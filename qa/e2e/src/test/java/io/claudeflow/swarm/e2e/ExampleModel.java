@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.claudeflow.swarm.e2e.ScriptedProvider.Turn;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
-/** The scripted replies to the manual's prompts about the shop, the invoices and the reviews in examples/. */
+/** The scripted replies to the manual's prompts about the shop, the units, the invoices and the reviews in examples/. */
 final class ExampleModel {
     /** The model that only makes the shop's tests pass, and leaves its bug. */
     static final String CHEAP = "scripted-cheap";
@@ -28,6 +29,11 @@ final class ExampleModel {
             perl -pi -e 's/^    return/    if NAME < 0:\\n        raise ValueError("negative NAME")\\n$&/' cart.py
             printf '\\n    def test_a_negative_NAME_is_refused(self):\\n        self.assertRaises(ValueError, total, ARGUMENTS)\\n' >>test_cart.py
             """;
+    private static final String PARTS = """
+            {"parts": [{"files": ["area.py", "length.py"], "instruction": ""}, {"files": ["mass.py", "pressure.py"], "instruction": ""}, \
+            {"files": ["temperature.py", "volume.py"], "instruction": ""}]}""";
+    private static final Pattern OWN_FILES = Pattern.compile("<data name=\"your files\">\n([^<]*)\n</data>");
+    private static final String ANNOTATE = "perl -pi -e 's/^(def .*)[)]:/$1: float) -> float:/' ";
 
     private record Invoice(String payer, String amount, String due) {}
 
@@ -36,6 +42,9 @@ final class ExampleModel {
     static String reply(Turn turn) {
         if (turn.request().path("tools").findValuesAsText("name").contains("shell")) {
             return patch(turn);
+        }
+        if (turn.prompt().contains("\nDivide the work")) {
+            return "SAY " + PARTS;
         }
         if (turn.prompt().contains("complain about")) {
             return "SAY Two products were broken, and one delivery was late.";
@@ -60,6 +69,12 @@ final class ExampleModel {
     private static String patch(Turn turn) {
         var messages = turn.request().path("messages");
         boolean edited = messages.get(messages.size() - 1).path("role").asText().equals("tool");
+        var ownFiles = OWN_FILES.matcher(turn.prompt());
+        if (ownFiles.find()) {
+            return edited
+                    ? "SAY The functions in my files now have type annotations."
+                    : ScriptedProvider.shell(ANNOTATE + ownFiles.group(1).replace('\n', ' '));
+        }
         if (turn.request().path("model").asText().equals(CHEAP)) {
             return edited ? "SAY The tests pass now." : ScriptedProvider.shell(CHEAT);
         }

@@ -41,6 +41,7 @@ class FirstJobsIT {
             reader.replace("swarm extract ", "swarm extract -n first ");
             reader.follow("README.md");
             reader.terminal.ok("test -s ~/invoices.xlsx; cd ~/shop; python3 -m unittest").says("Ran 2 tests");
+            reader.terminal.ok("cd ~/units; python3 lint.py").says("Findings: 0");
             assertTrue(llm.command("usage --by me")
                     .matches("(?s).*PERSON.*\n" + Pattern.quote(System.getProperty("user.name")) + " .*fix-.*"));
         }
