@@ -61,8 +61,26 @@ class NotApplied(SwarmError):
         self.fix = fix
 
 
+class Unfinished(TaskFailed):
+    """No patch has passed the check, but the best one has lowered its findings from `findings_before` to `findings`.
+
+    That patch changes `files`, and `output` is how the check has ended with it. The message has the commands with which a person reads it and says yes.
+    """
+
+    def __init__(self, report: dict[str, Any], commands: list[str]) -> None:
+        super().__init__(report, report["task"])
+        self.findings_before: int = report["unfinished"]["findingsBefore"]
+        self.findings: int = report["unfinished"]["findings"]
+        self.output: str = report["unfinished"]["output"]
+        self.files: list[str] = report["files"]
+        counts = f"An unfinished patch lowers the findings from {self.findings_before} to {self.findings}."
+        self.args = ("\n".join([str(self), counts, *commands]),)
+
+
 def run(command: Command, check: str, values: Mapping[str, object], prompt: str | None, folder: Path, progress: Progress) -> Fix:
     report, ending = command.job("fix", values, [check], prompt=prompt, folder=folder, progress=progress)
+    if "unfinished" in report and report["files"]:
+        raise Unfinished(report, ending.messages.splitlines()[-2:])
     if report["outcome"] == "Failed":
         raise TaskFailed(report, report["task"])
     proof = Proof.of(report.get("proof"))

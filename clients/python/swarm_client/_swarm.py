@@ -67,7 +67,8 @@ class Swarm:
             progress: Progress = show_line) -> _fix.Fix:
         """Makes the shell command `check` pass in a copy of the folder, and returns the verdict and the patch.
 
-        The keywords are the options of `swarm fix`, and have its defaults. Raises TaskFailed if no patch has passed, and NotApplied, also for a patch that the swarm distrusts.
+        The keywords are the options of `swarm fix`, and have its defaults. Raises TaskFailed if no patch has passed, or its subclass Unfinished if one has made progress.
+        Raises NotApplied, also for a patch that the swarm distrusts.
         `model` may be a list, the cheapest first. `endpoint`, `key_env` and `context` are then one value for all models, or a list with a value or None for each.
         """
         values = {"apply": apply or None, "candidates": candidates, "setup": setup, "protect": _files.listed(protect), "tokens": tokens,

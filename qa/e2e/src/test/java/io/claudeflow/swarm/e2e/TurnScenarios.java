@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -90,6 +91,30 @@ abstract class TurnScenarios {
                 reviews.stream().flatMap(String::lines).filter(line -> line.startsWith("+line ")).count());
         assertTrue(reviews.stream().anyMatch(prompt -> prompt.contains("+port = 2")));
         assertFalse(reviews.stream().anyMatch(prompt -> prompt.contains("hunter2")));
+    }
+
+    @Test
+    void progressGoesFromTurnToTurnAndIsOfferedAsUnfinished() {
+        terminal.ok("""
+                seq -f 'TODO number %g' 900 | sed '450s/.*/TODO in the middle/' > notes.txt
+                echo said.txt >> .gitignore
+                """);
+        turns("wc -l < $SWARM_CHECK_OUTPUT; sed -i '1,800s/TODO/done/' notes.txt",
+                "wc -l < $SWARM_CHECK_OUTPUT; sed -i '801,890s/TODO/done/' notes.txt");
+
+        terminal.exitsWith(1, "swarm fix '! grep -Hn TODO notes.txt' --candidates 2 --repairs 0 --apply 2> said.txt");
+
+        var served = files.provider.served;
+        assertEquals(4, served.size(), "two conversations of two calls");
+        assertTrue(served.get(0).prompt().contains("1 × notes.txt:450:TODO in the middle"), served.get(0).prompt());
+        assertEquals(List.of("900", "100"),
+                List.of(served.get(1).outputs().getLast().strip(), served.get(3).outputs().getLast().strip()));
+        assertTrue(terminal.file("said.txt").contains("had 900 findings before, and still fails with 10"));
+        terminal.ok("""
+                test $(grep -c TODO notes.txt) = 900
+                swarm $(grep 'say yes with: .* --apply --yes$' said.txt | grep -o 'task diff [^ ]* --step candidate/1') --apply --yes
+                test $(grep -c TODO notes.txt) = 10
+                """);
     }
 
     @Test

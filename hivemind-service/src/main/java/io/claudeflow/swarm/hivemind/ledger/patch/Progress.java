@@ -145,7 +145,9 @@ public final class Progress {
         }
         var review = review(task, candidate);
         var weakening = weakening(task, candidate);
+        var best = standing(task, VoteSteps.number(candidate.path()) + 1).best();
         return ", whose findings went from " + before + " to " + findings.get().count()
+                + (best != null && best.candidate().path().equals(candidate.path()) ? "; this progress is kept" : "")
                 + (weakening.isEmpty() ? "" : ", and it " + weakening)
                 + (review != null && review.result() == Review.Result.OBJECTED
                         ? ", and the reviewer sees no progress: " + review.reason().replaceFirst("\\.$", "")

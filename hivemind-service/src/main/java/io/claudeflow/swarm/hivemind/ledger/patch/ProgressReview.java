@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.ledger.patch;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
+import io.claudeflow.swarm.mesh.agent.PatchReview;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.Map;
@@ -23,6 +24,9 @@ final class ProgressReview {
             {"type":"object","properties":{"reason":{"type":"string"},"objects":{"type":"boolean"}},\
             "required":["reason","objects"],"additionalProperties":false}""";
 
+    /** This is not {@link PatchReview#CUT}, at which the agent would read the whole patch in pieces. The two outputs decide this review. */
+    private static final String SHORTENED = "\n[The patch is shortened.]";
+
     private ProgressReview() {}
 
     /** The spec of that review. Empty: the patch has passed its check, so the review is an ordinary one. */
@@ -40,9 +44,9 @@ final class ProgressReview {
                     .parameters(Map.of("check of the earlier files", earlier, "check with the patch",
                             attempt.check().resultOrEmpty(), "doubt",
                             attempt.doubt().isEmpty() ? "the patch has more findings than the earlier files" : attempt.doubt(),
-                            "patch",
+                            PatchReview.PATCH,
                             patch.patch() + (patch.patchBytes() > OutputLimits.MAX_PATCH_CHARS
-                                    ? "\n[Parts of the patch are left out.]"
+                                    ? SHORTENED
                                     : "")))
                     .llm(spec.llm().withAnswer(SCHEMA))
                     .build();

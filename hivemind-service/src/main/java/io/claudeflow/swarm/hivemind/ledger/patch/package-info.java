@@ -73,6 +73,12 @@
  * rank 6 or 7 return to their earlier patch, in a round beyond the limit. With {@code requireProof}, nobody returns.
  * </ul>
  *
+ * <h2>Progress</h2>
+ * In turn, a model's candidate begins with the files of the best failed patch before it, or else with the merged parts. Its own patch is still whole,
+ * against the unchanged inputs. {@code Progress} decides which patch is the best, from the findings that the checks report. If the checker may have
+ * stopped early, the turn ends with a review of its failed patch ({@code ProgressReview}). A task that ends without a winner names its best failed
+ * patch ({@code UnfinishedPatch}). The checks of an older release report no findings, so none of this applies to its votes.
+ *
  * <h2>Early stop and time limit</h2>
  * At once, all open steps are stopped as soon as a proven patch would keep more than half of the candidates with proven patches, even if every undecided candidate
  * proved another one. So two equal proven patches stop a third candidate, but one proven patch does not stop a second. If the task has no

@@ -59,7 +59,7 @@ class ProgressRulesTest {
 
         assertEquals("candidate/0", beginsWith(vote, 1));
         var notes = TurnReports.notesFor(vote.task(), "candidate/1").orElseThrow();
-        assertTrue(notes.matches("(?s).*from 130 to 32.*already have the changes of attempt 1.*undo.*11 != 12"), notes);
+        assertTrue(notes.matches("(?s).*from 130 to 32; this progress is kept.*already have the changes of attempt 1.*undo.*11 != 12"), notes);
         turn(vote, 1, 5, NOTHING);
         assertEquals("candidate/1", beginsWith(vote, 2));
         assertNull(VoteSummary.of(vote.task(), null).unfinished());

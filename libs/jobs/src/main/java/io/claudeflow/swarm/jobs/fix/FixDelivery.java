@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Hands the outcome of a fix job to a person or an assistant: it says what the outcome means, offers the patch, and applies the patch if that is wanted.
  * Blocks.
  *
- * @param apply whether a trusted patch is applied without a question. A distrusted patch always needs the yes of a person
+ * @param apply whether a trusted patch is applied without a question. A distrusted or unfinished patch always needs the yes of a person
  */
 public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
     private static final String SAVED = "No file was changed. The patch is saved in ";
@@ -54,6 +54,7 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
                     .put("folder", Objects.toString(ended.folder(), null))
                     .removeNulls();
             ended.details().path("vote").optional("findings").ifPresent(count -> report.json().set("findings", count));
+            ended.details().path("vote").optional("unfinished").ifPresent(best -> report.json().set("unfinished", best));
             ended.details().optional("division").ifPresent(division -> report.json().set("division", division));
             files.forEach(report.json().putArray("files")::add);
             return report;
@@ -66,7 +67,7 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
                     applied ? "Patch" : "Distrusted";
                 case FixOutcome.NothingToFix _ -> "NothingToFix";
                 case FixOutcome.NoChanges _ -> "NoChanges";
-                case FixOutcome.SomethingMissing _,FixOutcome.Failed _ -> "Failed";
+                case FixOutcome.SomethingMissing _,FixOutcome.Unfinished _,FixOutcome.Failed _ -> "Failed";
             };
         }
     }
@@ -76,6 +77,7 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
             return switch (outcome) {
                 case FixOutcome.Patch trusted -> offer(trusted);
                 case FixOutcome.DistrustedPatch distrusted -> askForYes(distrusted);
+                case FixOutcome.Unfinished unfinished -> offerUnfinished(unfinished);
                 case FixOutcome.PullRequest _ -> withoutPatch(outcome, ExitCode.OK);
                 case FixOutcome.PullRequestAwaitsConsent _ -> withoutPatch(outcome, ExitCode.FAILED);
                 case FixOutcome.Failed failed -> withoutPatch(outcome, failed.exitCode());
@@ -127,8 +129,7 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
     }
 
     private Delivered askForYes(FixOutcome.DistrustedPatch outcome) throws IOException, InterruptedException {
-        var ended = outcome.ended();
-        var folder = ended.folder();
+        var folder = outcome.ended().folder();
         try (var patch = FixPatch.downloadDistrusted(outcome)) {
             var saved = save(patch, outcome);
             if (recipient.isPerson()) {
@@ -139,15 +140,47 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
             } else if (outcome.distrust().isOverruled(caller.listener())) {
                 return apply(patch, saved, outcome);
             }
-            Files.delete(saved);
-            try (var api = KubeApi.open(ended.target())) {
-                Distrust.sayCommands(caller.listener(),
-                        caller.command() + " task diff " + ended.task().name()
-                                + api.selection(ended.task().swarm().namespace()),
-                        folder == null ? "" : "cd " + Phrases.quoted(folder.toString()) + " && ", folder != null);
-            }
-            return new Delivered(outcome, ExitCode.FAILED, patch.files(), false);
+            return declined(patch, saved, outcome, "");
         }
+    }
+
+    /** The exit code says that the check still fails, even if the person takes the patch. */
+    private Delivered offerUnfinished(FixOutcome.Unfinished outcome) throws IOException, InterruptedException {
+        var listener = caller.listener();
+        boolean hasFolder = outcome.ended().folder() != null;
+        try (var patch = FixPatch.downloadUnfinished(outcome)) {
+            var saved = save(patch, outcome);
+            if (recipient.isPerson()) {
+                var _ = recipient.take(saved);
+                // A long patch pushes the counts out of the window.
+                listener.say(VerdictLines.findingsLeft(outcome.ended().details().at("/vote/unfinished")));
+            }
+            listener.alert("This patch is unfinished, so only a person's yes applies it.");
+            listener.say("Once the patch is applied, the same command goes on from there.");
+            if (hasFolder && listener.confirm("Apply the unfinished patch?")) {
+                return new Delivered(outcome, ExitCode.FAILED, patch.files(), write(patch, saved));
+            }
+            return declined(patch, saved, outcome, " --step " + outcome.candidate());
+        }
+    }
+
+    /**
+     * Prints the commands with which a person says yes later.
+     *
+     * @param step the option that selects the patch, after a space; empty: the winner's patch
+     */
+    private Delivered declined(FixPatch patch, Path saved, FixOutcome outcome, String step)
+            throws IOException, InterruptedException {
+        var ended = outcome.ended();
+        var folder = ended.folder();
+        Files.delete(saved);
+        try (var api = KubeApi.open(ended.target())) {
+            Distrust.sayCommands(caller.listener(),
+                    caller.command() + " task diff " + ended.task().name() + step
+                            + api.selection(ended.task().swarm().namespace()),
+                    folder == null ? "" : "cd " + Phrases.quoted(folder.toString()) + " && ", folder != null);
+        }
+        return new Delivered(outcome, ExitCode.FAILED, patch.files(), false);
     }
 
     private static Path save(FixPatch patch, FixOutcome outcome) throws IOException, InterruptedException {
@@ -166,16 +199,24 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
     }
 
     private Delivered apply(FixPatch patch, Path saved, FixOutcome outcome) throws IOException, InterruptedException {
+        if (!write(patch, saved)) {
+            return new Delivered(outcome, ExitCode.FAILED, patch.files(), false);
+        }
+        sayMergeCommands(outcome, patch.files());
+        return new Delivered(outcome, ExitCode.OK, patch.files(), true);
+    }
+
+    /** Returns false if no file was written. The saved patch is then kept. */
+    private boolean write(FixPatch patch, Path saved) throws IOException {
         try {
             patch.apply(caller.listener());
         } catch (IOException e) {
             caller.listener().warn("swarm: ", Phrases.printable(String.valueOf(e.getMessage())));
             caller.listener().say("The patch is saved in " + saved);
-            return new Delivered(outcome, ExitCode.FAILED, patch.files(), false);
+            return false;
         }
         Files.delete(saved);
-        sayMergeCommands(outcome, patch.files());
-        return new Delivered(outcome, ExitCode.OK, patch.files(), true);
+        return true;
     }
 
     private void sayMergeCommands(FixOutcome outcome, List<String> written) throws IOException, InterruptedException {

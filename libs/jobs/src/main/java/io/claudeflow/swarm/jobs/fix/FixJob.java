@@ -142,7 +142,10 @@ public record FixJob(Submission submission, @Nullable Path folder) {
         } else if (PullRequests.awaitsConsent(task)) {
             return new FixOutcome.PullRequestAwaitsConsent(ended);
         } else if (exitCode != ExitCode.OK) {
-            return new FixOutcome.Failed(ended, exitCode);
+            var unfinished = ended.details().at("/vote/unfinished/candidate");
+            return unfinished.isTextual() && status.phase().equals("Failed")
+                    ? new FixOutcome.Unfinished(ended, unfinished.asText())
+                    : new FixOutcome.Failed(ended, exitCode);
         } else if (!status.result().hasChanges()) {
             return new FixOutcome.NoChanges(ended, status.result().text());
         } else if (task.json().path("spec").has("pullRequest")) {

@@ -41,6 +41,13 @@ public sealed interface FixOutcome {
     /** The check may fail only because a file or a program is hidden or missing, so no model was called. */
     record SomethingMissing(Ended ended) implements FixOutcome {}
 
+    /**
+     * No patch has passed the check, but one has fewer findings. Only a person who has read that patch may apply it.
+     *
+     * @param candidate the path of the step that has made the patch
+     */
+    record Unfinished(Ended ended, String candidate) implements FixOutcome {}
+
     /** No patch has passed, or the task was cancelled. The task's status says why. */
     record Failed(Ended ended, int exitCode) implements FixOutcome {}
 }

@@ -16,6 +16,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The patch of a fix job. Its content is in a temporary folder until the patch is closed. Blocks. */
 public final class FixPatch implements Closeable {
@@ -23,12 +24,12 @@ public final class FixPatch implements Closeable {
     private final TaskChanges stored;
     private final Changes changes;
 
-    private FixPatch(FixOutcome.Ended ended) throws IOException, InterruptedException {
+    private FixPatch(FixOutcome.Ended ended, @Nullable String step) throws IOException, InterruptedException {
         this.ended = ended;
         try (var api = KubeApi.open(ended.target()); var memory = Services.memory(api, ended.task().swarm())) {
             stored = new TaskChanges(memory);
             try {
-                changes = stored.read(ended.task(), null);
+                changes = stored.read(ended.task(), step);
             } catch (IOException | InterruptedException | RuntimeException e) {
                 stored.close();
                 throw e;
@@ -37,13 +38,18 @@ public final class FixPatch implements Closeable {
     }
 
     public static FixPatch download(FixOutcome.Patch outcome) throws IOException, InterruptedException {
-        return new FixPatch(outcome.ended());
+        return new FixPatch(outcome.ended(), null);
     }
 
     /** Apply this patch only after a person has read it and has agreed. */
     public static FixPatch downloadDistrusted(FixOutcome.DistrustedPatch outcome)
             throws IOException, InterruptedException {
-        return new FixPatch(outcome.ended());
+        return new FixPatch(outcome.ended(), null);
+    }
+
+    /** The check fails with this patch, so apply it only after a person has agreed. */
+    public static FixPatch downloadUnfinished(FixOutcome.Unfinished outcome) throws IOException, InterruptedException {
+        return new FixPatch(outcome.ended(), outcome.candidate());
     }
 
     /** The paths of the files that the patch adds, changes or deletes. */

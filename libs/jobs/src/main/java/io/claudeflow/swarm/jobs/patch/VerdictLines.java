@@ -9,6 +9,7 @@ import java.util.List;
 /** Puts the end of a vote into lines without control characters. A {@code proof} has the fields of {@code status.proof}, or is missing. */
 public final class VerdictLines {
     private static final int QUOTED_LINES = 40;
+    private static final int OUTPUT_LINES = 20;
 
     private VerdictLines() {}
 
@@ -35,6 +36,28 @@ public final class VerdictLines {
                 .filter(one -> !message.contains(one.turn().answer().replaceAll("\\s+", " ")))
                 .map(one -> quote(one.label() + " says:", one.turn().answer()))
                 .orElse(List.of());
+    }
+
+    /** How far the best patch of a vote without a winner has come, with the end of its check's output. A missing node gives no lines. */
+    public static List<String> ofUnfinished(JsonNode unfinished) {
+        if (unfinished.isMissingNode()) {
+            return List.of();
+        }
+        var output = unfinished.path("output").asText().lines().toList();
+        var lines = new ArrayList<>(List.of(findingsLeft(unfinished)));
+        lines.addAll(quote("With that patch, the check's output ends with:",
+                String.join("\n", output.subList(Math.max(0, output.size() - OUTPUT_LINES), output.size()))));
+        return lines;
+    }
+
+    /** The counts of findings before and with an unfinished patch. */
+    public static String findingsLeft(JsonNode unfinished) {
+        return Phrases.printable("The check had " + Phrases.counted(unfinished.path("findingsBefore").asInt(), "finding")
+                + " before, and still fails with " + unfinished.path("findings").asInt() + " after the patch of "
+                + unfinished.path("candidate").asText() + "."
+                + (unfinished.has("doubt")
+                        ? " That count may be too low, because " + unfinished.path("doubt").asText() + "."
+                        : ""));
     }
 
     public static List<String> expectations(JsonNode proof) {

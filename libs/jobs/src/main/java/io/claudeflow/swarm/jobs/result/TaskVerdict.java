@@ -38,6 +38,7 @@ record TaskVerdict(KubeApi api, String selection) {
                 lines.addAll(VerdictLines.ofWinner(Candidate.title(winner, state.task()), vote, state.task().path("proof")));
             } else {
                 lines.addAll(VerdictLines.lastAnswer(Candidate.all(state), ended.status().message()));
+                lines.addAll(VerdictLines.ofUnfinished(vote.path("unfinished")));
             }
             if (!winner.isEmpty() && latest.result().hasChanges()) {
                 lines.add(changedFiles(task.get(), winner));
@@ -46,6 +47,10 @@ record TaskVerdict(KubeApi api, String selection) {
                 lines.add(latest.usage().line());
             }
             if (winner.isEmpty() && ended.status().phase().equals("Failed")) {
+                vote.path("unfinished")
+                        .optional("candidate")
+                        .ifPresent(best -> lines.add("To get the unfinished patch: swarm task diff " + ended.name()
+                                + " --step " + best.asText() + selection));
                 lines.add("To see why: swarm task logs " + ended.name() + selection);
                 lines.addAll(NextSteps.afterFailedVote(ended.name() + selection, selection, latest.codes(),
                         Candidate.all(state)));
