@@ -96,24 +96,24 @@ abstract class TurnScenarios {
     @Test
     void progressGoesFromTurnToTurnAndIsOfferedAsUnfinished() {
         terminal.ok("""
-                seq -f 'TODO number %g' 900 | sed '450s/.*/TODO in the middle/' > notes.txt
+                seq -f 'WRONG number %g' 900 | sed '450s/.*/WRONG in the middle/' > notes.txt
                 echo said.txt >> .gitignore
                 """);
-        turns("wc -l < $SWARM_CHECK_OUTPUT; sed -i '1,800s/TODO/done/' notes.txt",
-                "wc -l < $SWARM_CHECK_OUTPUT; sed -i '801,890s/TODO/done/' notes.txt");
+        turns("wc -l < $SWARM_CHECK_OUTPUT; sed -i '1,800s/WRONG/done/' notes.txt",
+                "wc -l < $SWARM_CHECK_OUTPUT; sed -i '801,890s/WRONG/done/' notes.txt");
 
-        terminal.exitsWith(1, "swarm fix '! grep -Hn TODO notes.txt' --candidates 2 --repairs 0 --apply 2> said.txt");
+        terminal.exitsWith(1, "swarm fix '! grep -Hn WRONG notes.txt' --candidates 2 --repairs 0 --apply 2> said.txt");
 
         var served = files.provider.served;
         assertEquals(4, served.size(), "two conversations of two calls");
-        assertTrue(served.get(0).prompt().contains("1 × notes.txt:450:TODO in the middle"), served.get(0).prompt());
+        assertTrue(served.get(0).prompt().contains("1 × notes.txt:450:WRONG in the middle"), served.get(0).prompt());
         assertEquals(List.of("900", "100"),
                 List.of(served.get(1).outputs().getLast().strip(), served.get(3).outputs().getLast().strip()));
         assertTrue(terminal.file("said.txt").contains("had 900 findings before, and still fails with 10"));
         terminal.ok("""
-                test $(grep -c TODO notes.txt) = 900
+                test $(grep -c WRONG notes.txt) = 900
                 swarm $(grep 'say yes with: .* --apply --yes$' said.txt | grep -o 'task diff [^ ]* --step candidate/1') --apply --yes
-                test $(grep -c TODO notes.txt) = 10
+                test $(grep -c WRONG notes.txt) = 10
                 """);
     }
 
