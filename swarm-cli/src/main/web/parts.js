@@ -5,7 +5,7 @@ import { patchOf, patchView } from './changes.js';
 import { conversationOf } from './conversation.js';
 import { withQuery } from './place.js';
 import { costText } from './usage.js';
-import { badge, block, card, grouped, sentenceEnd } from './widgets.js';
+import { badge, block, card, counted, grouped, sentenceEnd } from './widgets.js';
 
 const NAMED_FILES = 3;
 /** @type {Record<string, string>} */
@@ -47,7 +47,7 @@ function rows(path, place, task, one, version) {
         ${one.model ? html`<div class="muted">${one.model}</div>` : nothing}</td>
       <td>${one.leftOut ? html`<span class="badge warn">${one.state}</span>` : badge(one.phase)}
         ${one.phase === 'Running' && one.turns ? html`<div class="muted">Turn ${one.turns}: <code>${one.lastCommand.slice(0, 40)}</code></div>` : nothing}</td>
-      <td><b>${grouped(one.findings)}</b> in ${one.files.slice(0, NAMED_FILES).join(', ')}${unnamed > 0 ? ` and ${unnamed} more` : ''}</td>
+      <td><b>${counted(one.findings, 'finding')}</b> in ${one.files.slice(0, NAMED_FILES).join(', ')}${unnamed > 0 ? ` and ${unnamed} more` : ''}</td>
       <td>${one.cost}${one.tokens ? html`<div class="muted">${grouped(one.tokens)} tokens</div>` : nothing}</td>
     </tr>
     ${one.leftOut ? html`<tr><td colspan="4" class="why-not">It is ${one.state}, because ${sentenceEnd(one.leftOut)}</td></tr>` : nothing}

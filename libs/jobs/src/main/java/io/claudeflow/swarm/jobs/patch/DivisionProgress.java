@@ -53,7 +53,7 @@ final class DivisionProgress {
         for (var part : parts) {
             // The line of a part changes again if the merge leaves the part out. Then only the reason is said.
             if ((last || part.hasEnded()) && said.add(part.name())) {
-                listener.say(part.line());
+                listener.say(listener.showsProgress() ? part.line() : part.stateLine());
             }
             part.lines().stream().skip(1).forEach(this::sayOnce);
         }

@@ -6,7 +6,6 @@ import io.claudeflow.swarm.client.task.LedgerTask;
 import io.claudeflow.swarm.client.task.UsageCost;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * What a part of a divided fix has done so far, for the command and the console. A text that is unknown is empty.
@@ -20,7 +19,8 @@ import java.util.stream.Collectors;
  */
 public record Part(String name, List<String> files, int findings, String instruction, String phase, String state,
         String agent, String model, long patchBytes, String leftOut, int turns, String lastCommand, long tokens, String cost) {
-    private static final int NAMED_FILES = 3;
+    /** A line names as many files as fit into this length, and at least one. */
+    private static final int MAX_NAMES_CHARS = 45;
 
     /** None if the task's failure is not divided, or the ledger no longer has the task. */
     public static List<Part> all(LedgerTask.State state) {
@@ -55,12 +55,17 @@ public record Part(String name, List<String> files, int findings, String instruc
         return name + " has " + share();
     }
 
-    /** One line on what the part has done, without control characters. Its files come last, because a terminal cuts the end of a long line. */
-    public String line() {
+    /** One line on what the part has done, without control characters. */
+    public String stateLine() {
         return name + ": " + state
                 + (turns == 0 ? "" : ", turn " + turns)
                 + (tokens == 0 ? "" : String.format(Locale.ROOT, ", %,d tokens", tokens))
-                + (cost.isEmpty() ? "" : ", " + cost) + "; " + share();
+                + (cost.isEmpty() ? "" : ", " + cost);
+    }
+
+    /** The part's state and its share. The files come last, because a terminal cuts the end of a long line. */
+    public String line() {
+        return stateLine() + "; " + share();
     }
 
     /** The {@link #line}, and for a part that is left out the sentence that says why. */
@@ -72,8 +77,12 @@ public record Part(String name, List<String> files, int findings, String instruc
     }
 
     private String share() {
+        int named = Math.min(1, files.size());
+        while (named < files.size() && String.join(", ", files.subList(0, named + 1)).length() <= MAX_NAMES_CHARS) {
+            named++;
+        }
         return Phrases.counted(findings, "finding") + " in "
-                + files.stream().limit(NAMED_FILES).map(Candidate::oneLine).collect(Collectors.joining(", "))
-                + (files.size() > NAMED_FILES ? " and " + (files.size() - NAMED_FILES) + " more" : "");
+                + Candidate.oneLine(String.join(", ", files.subList(0, named)))
+                + (named < files.size() ? " and " + (files.size() - named) + " more" : "");
     }
 }

@@ -14,7 +14,7 @@ class DivisionProgressTest {
     private static final String DIVIDED = """
             {"division": {"coordinator": "Completed", "merge": "candidate/0",
               "budget": {"cost": 5, "currency": "USD", "grown": true},
-              "parts": [{"name": "part/0", "files": ["a.py", "b.py", "c.py", "d/*"], "findings": 30, "phase": "Running"},
+              "parts": [{"name": "part/0", "files": ["a.py", "b.py", "c.py", "a/folder/with/a/rather/long/name/*"], "findings": 30, "phase": "Running"},
                         {"name": "part/1", "files": ["e\\u001b.py"], "findings": 1, %s}]}}""";
     private static final String RUNS = "\"phase\": \"Running\", \"tokens\": 1200, \"cost\": 0.25";
     private static final String ENDED = "\"phase\": \"Completed\"";
@@ -61,7 +61,7 @@ class DivisionProgressTest {
         assertEquals(List.of("The work is divided into 2 parts, which run side by side.",
                 "budget: $5.00 with 2 parts; --max-cost sets a limit that does not grow",
                 "part/0 has 30 findings in a.py, b.py, c.py and 1 more", "part/1 has 1 finding in e .py",
-                "part/1: Completed; 1 finding in e .py", "part/1 is partly left out, because it conflicts."), said);
+                "part/1: Completed", "part/1 is partly left out, because it conflicts."), said);
     }
 
     @Test
