@@ -20,6 +20,7 @@ import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.taskjson.conversation.ConversationPart;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
 import io.claudeflow.swarm.workspace.files.Changes;
@@ -94,10 +95,15 @@ public record FollowUp(Uploader uploader) {
         try (var changes = new TaskChanges(uploader.memory())) {
             // The branch of a pull request has the task's changes already, and perhaps later commits of people.
             var files = (onBranch ? changes.readArtifacts(task) : changes.readWithArtifacts(task)).archive();
-            var conversation = new ConversationPart(ConversationPart.FORMAT, null,
-                    entries(task, resource, ledger, changes.winner(task)),
-                    null);
-            files.put(Changes.CONVERSATION, FileVersion.of(Json.write(conversation).getBytes(StandardCharsets.UTF_8)));
+            var conversations = ledger.readAll().conversations();
+            var winner = changes.winner(task);
+            // The merged parts have no conversation, and each part was told to keep to its own files, so the follow-up begins a new one.
+            if (!isMerge(winner, conversations)) {
+                var conversation = new ConversationPart(ConversationPart.FORMAT, null,
+                        entries(task, resource, conversations, winner), null);
+                files.put(Changes.CONVERSATION,
+                        FileVersion.of(Json.write(conversation).getBytes(StandardCharsets.UTF_8)));
+            }
             return spec.put("continues", uploader.upload(files));
         }
     }
@@ -111,12 +117,17 @@ public record FollowUp(Uploader uploader) {
         }
     }
 
-    /** Returns the conversation of the winning candidate, or else the conversation that gave the result. */
-    private static List<Entry> entries(NamedTask task, KubeObject resource, LedgerTask ledger, String winner)
-            throws InterruptedException {
+    /** The conversations tell that the task was divided, even if the ledger has dropped the task. */
+    private static boolean isMerge(String winner, List<LedgerTask.Conversation> conversations) {
+        return winner.equals(StepKey.CANDIDATE + 0)
+                && conversations.stream().anyMatch(one -> one.id().contains("#" + StepKey.PART));
+    }
 
+    /** Returns the conversation of the winning candidate, or else the conversation that gave the result. */
+    private static List<Entry> entries(NamedTask task, KubeObject resource, List<LedgerTask.Conversation> conversations,
+            String winner) {
         var id = task.uid() + "#" + winner;
-        var own = ledger.readAll().conversations().stream().filter(one -> one.id().startsWith(id)).toList();
+        var own = conversations.stream().filter(one -> one.id().startsWith(id)).toList();
         return Stream
                 .concat(own.stream().filter(one -> one.id().equals(id)),
                         own.stream()
