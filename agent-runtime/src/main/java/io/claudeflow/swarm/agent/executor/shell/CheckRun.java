@@ -128,7 +128,8 @@ final class CheckRun {
         }
         boolean hasFewerFindings = failed != null && !lacksNetwork && compareWithBaseline(failed, exit, turns);
         if (outcome.end() == StepOutcome.End.SUCCEEDED || hasFewerFindings) {
-            var weakening = probe.weakening(limit -> turns.run(program, limit), duration,
+            var weakening = probe.weakening(limit -> turns.run(program, limit).failedBy(files.conflictsLeft()),
+                    duration,
                     again -> again.succeeded() || failed != null && again.stop() == null
                             && new FailedCheck(files, output, shown(again)).count() <= failed.count());
             if (weakening.isPresent() && commands.stopped() != null) {

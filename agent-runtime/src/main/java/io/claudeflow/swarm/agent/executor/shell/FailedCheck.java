@@ -73,12 +73,16 @@ final class FailedCheck {
         var patch = files.checkedPatch();
         var paths = new HashSet<>(files.base().keySet());
         paths.addAll(patch.before().keySet());
+        // A file whose conflicts are resolved with the lines of the sides is not in that patch.
+        var changed = new HashSet<>(patch.after().keySet());
+        files.merge().files().forEach(conflict -> changed.add(conflict.path()));
+        paths.addAll(changed);
         var before = new FindingCounts(baseline.get(), paths);
         if (count() >= before.count()) {
             return Change.NOT_FEWER;
         }
         // A file that the patch removes loses its findings without being corrected.
-        return count() > 0 && counts.vanishedSince(before, patch.after().keySet()).isEmpty()
+        return count() > 0 && counts.vanishedSince(before, changed).isEmpty()
                 ? Change.FEWER
                 : Change.VANISHED;
     }

@@ -68,6 +68,9 @@ record TaskVerdict(KubeApi api, String selection) {
         try (var memory = Services.memory(api, task.swarm());
                 var changes = new TaskChanges(memory)) {
             var paths = changes.read(task, winner).paths();
+            if (paths.isEmpty()) {
+                return "It keeps the conflicted files as git has left them.";
+            }
             return "It has changed " + paths.stream().limit(LISTED_FILES).collect(Collectors.joining(", "))
                     + (paths.size() > LISTED_FILES
                             ? " and " + (paths.size() - LISTED_FILES)
