@@ -70,6 +70,13 @@ class RealUserFilesIT {
     }
 
     @Nested
+    class Divisions extends DivisionScenarios {
+        Divisions() {
+            super(files);
+        }
+    }
+
+    @Nested
     class Turns extends TurnScenarios {
         Turns() {
             super(files);

@@ -144,6 +144,13 @@ class UserFilesIT {
     }
 
     @Nested
+    class Divisions extends DivisionScenarios {
+        Divisions() {
+            super(files);
+        }
+    }
+
+    @Nested
     class Turns extends TurnScenarios {
         Turns() {
             super(files);
