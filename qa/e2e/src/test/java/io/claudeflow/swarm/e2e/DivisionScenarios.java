@@ -2,7 +2,6 @@ package io.claudeflow.swarm.e2e;
 
 import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -128,7 +127,7 @@ abstract class DivisionScenarios {
     @ParameterizedTest
     @ValueSource(strings = {"sed -i 's/$/  # noqa/' m2*.py", "echo 'def (' >> m2a.py", "true"})
     void theNextTurnHasOnlyToRedoAPartThatCheatsOrBreaksItsFilesOrDoesNothing(String command) {
-        files.provider.model = model(Map.of("2", command, CANDIDATE, "sed -i /def/d m2a.py; " + fixOf("2")));
+        files.provider.model = model(Map.of("2", command, CANDIDATE, "sed -i '/def/d; s/  # noqa//' m2*.py; " + fixOf("2")));
 
         terminal.ok(FIX + "--apply").says("Proven:");
 
@@ -222,14 +221,14 @@ abstract class DivisionScenarios {
     @Tag("thorough")
     @Test
     void noFinishedPartIsPaidTwiceAfterCtrlC() {
-        beforeTheLastPart("$(sed -n 's/^task: //p' ../divided.log)",
-                () -> terminal.ok("kill -INT -- -$(cat ../divided.pid); until grep -q 'task retry' ../divided.log; do sleep 0.2; done"));
+        beforeTheLastPart("$(sed -n 's/^task: //p' .git/fix.log)", () -> terminal
+                .ok("kill -INT -- -$(cat .git/fix.pid); until grep -q 'is suspended' .git/fix.log; do sleep 0.2; done"));
 
-        var stopped = terminal.run("set -m; " + FIX + "> ../divided.log 2>&1 & echo $! > ../divided.pid; wait; cat ../divided.log");
-        assertFalse(stopped.toString().contains("Proven"));
-        terminal.ok("swarm task retry --wait " + taskOf(stopped));
+        terminal.run("set -m; " + FIX + "> .git/fix.log 2>&1 & echo $! > .git/fix.pid; wait; cat .git/fix.log")
+                .says("is suspended");
+        terminal.ok(FIX + "--apply");
 
-        assertEquals(16, files.addedLines(taskOf(stopped)).size());
+        assertAllFixed();
         assertEquals(List.of(1, 2, 2, 2, 0), counts(COORDINATOR, "0", "1", "2", CANDIDATE));
     }
 }

@@ -52,7 +52,8 @@ public final class LlmExecutor implements StepExecutor {
             return new Refused(Future.succeededFuture(StepOutcome.notStarted(NO_MODEL)));
         }
         return step.work().hasMerge()
-                ? new MergeRun(parts.vertx(), request, listener).start(step.work().getMerge().getPartsList())
+                ? new MergeRun(parts.vertx(), parts.shell(), request, listener)
+                        .start(step.work().getMerge().getPartsList())
                 : new LlmRun(parts.with(step.calls().gateway().model()), guard, request, step, listener).start();
     }
 

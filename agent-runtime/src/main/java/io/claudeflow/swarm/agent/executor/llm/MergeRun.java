@@ -4,7 +4,9 @@ import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.executor.StepRun;
+import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
 import io.claudeflow.swarm.agent.workspace.MergedParts;
+import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.text.ShortText;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,10 +16,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** The step that merges the parts of a divided failure into one patch, on a virtual thread. It calls no model, and needs no working copy. */
+/** The step that merges the parts of a divided failure into one patch, on a virtual thread. It calls no model. */
 final class MergeRun implements StepRun {
     private static final int MAX_NAMED_CHARS = 300;
 
+    private final ShellExecutor shells;
     private final StepRequest request;
     private final StepListener listener;
     private final ContextCalls agent;
@@ -25,7 +28,8 @@ final class MergeRun implements StepRun {
     private final long begin = System.nanoTime();
 
     /** Call it on the agent's context. */
-    MergeRun(Vertx vertx, StepRequest request, StepListener listener) {
+    MergeRun(Vertx vertx, ShellExecutor shells, StepRequest request, StepListener listener) {
+        this.shells = shells;
         this.request = request;
         this.listener = listener;
         agent = new ContextCalls(vertx.getOrCreateContext());
@@ -43,6 +47,7 @@ final class MergeRun implements StepRun {
     private StepOutcome run(List<String> parts) {
         try (var files = Objects.requireNonNull(request.inputs().files())) {
             var _ = files.base();
+            findBorrowedSecrets(files);
             var merged = MergedParts.of(files.stepChanges().of(parts));
             files.storeChanges(merged.changes(), Objects.requireNonNullElse(request.fields().protect(), List.of()));
             listener.output().leftOutParts(List.copyOf(merged.conflicts().keySet()));
@@ -50,6 +55,17 @@ final class MergeRun implements StepRun {
         } catch (IOException | RuntimeException e) {
             return ended(StepOutcome.End.FAILED,
                     request.mask().on("the parts could not be merged: " + e.getMessage()));
+        }
+    }
+
+    /** The reviewer gets the merged patch, whose lines may have a password that only a borrowed file or the history shows to be one. */
+    private void findBorrowedSecrets(RunFiles files) throws IOException {
+        var borrowed = request.inputs().borrowed();
+        if (borrowed != null) {
+            try (var shell = shells.open(request, listener)) {
+                agent.onStop(shell::stop);
+                shell.prepare(files.checkOut(shell.work().toRealPath(), borrowed));
+            }
         }
     }
 

@@ -19,6 +19,8 @@ import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
+import io.claudeflow.swarm.mesh.hivemind.DivisionPlan;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
@@ -42,6 +44,7 @@ final class StepPrompt {
     /** The room that a prompt leaves for the entries after it. */
     private static final int REPLY_BYTES = 12 << 10;
     private static final String CONTENT = "content of the item";
+    private static final String OWN_FINDINGS = "findings in your files";
     private static final String NOTES = "notes on the parts";
     private static final String ON_A_PART = "The data is too long for one request, so this is only one part of it: %s. Do not give the final answer yet."
             + " Write down all that this part contributes to the task, with exact names, values and counts. A later step merges the notes on all"
@@ -87,6 +90,10 @@ final class StepPrompt {
                 .orElse(null);
         data = new LinkedHashMap<>(new TreeMap<>(request.parameters()));
         var splittable = addResults(results, files);
+        if (files.step().startsWith(StepKey.PART)) {
+            data.put(OWN_FINDINGS,
+                    files.turn().findingsOf(block(DivisionPlan.OWN_FILES).lines().toList(), files.base().keySet()));
+        }
         // The item comes last, so that providers can cache what all items share.
         if (item != null) {
             data.put(PromptData.ITEM, new String(item.data().bytes(), StandardCharsets.UTF_8));
@@ -240,10 +247,18 @@ final class StepPrompt {
     private Entry.Prompt of(Map<String, String> blocks) {
         var plain = Prompts.of(Prompts.repeated(parts.model(), work.getRepetition()), type(), request.script(), blocks,
                 JsonValues.parse(work.getAnswer()).orElse(null),
-                work.getChecked() && work.getToolsList().contains(BuiltInTools.SHELL)
-                        ? work.getWideFailure() ? Prompts.Work.ON_WIDE_FAILURE : Prompts.Work.ON_CODE
-                        : work.getToolsCount() > 0 ? Prompts.Work.WITH_TOOLS : Prompts.Work.WITHOUT_TOOLS);
+                kindOfWork());
         return withInstructions(plain);
+    }
+
+    private Prompts.Work kindOfWork() {
+        if (!work.getChecked() || !work.getToolsList().contains(BuiltInTools.SHELL)) {
+            return work.getToolsCount() > 0 ? Prompts.Work.WITH_TOOLS : Prompts.Work.WITHOUT_TOOLS;
+        }
+        if (data.containsKey(OWN_FINDINGS)) {
+            return Prompts.Work.ON_PART;
+        }
+        return work.getWideFailure() ? Prompts.Work.ON_WIDE_FAILURE : Prompts.Work.ON_CODE;
     }
 
     private Entry.Prompt withInstructions(Entry.Prompt plain) {

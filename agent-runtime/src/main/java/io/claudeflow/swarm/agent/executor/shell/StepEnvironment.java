@@ -247,6 +247,10 @@ final class StepEnvironment implements Closeable {
             variables.put(AgentVariables.CHECK_OUTPUT,
                     Files.writeString(folder.root().resolve("check-output.txt"), checkOutput.get() + "\n").toString());
         }
+        var leftOut = folder.root().resolve("left-out");
+        if (files != null && files.turn().writeLeftOutParts(leftOut)) {
+            variables.put(AgentVariables.LEFT_OUT, leftOut.toString());
+        }
         return variables;
     }
 

@@ -68,6 +68,8 @@ final class LlmAssignments {
                 .setOnlyRepeatable(task.spec().strategy() == Strategy.CONSENSUS);
         if (Division.isMerge(task, step.path())) {
             work.setMerge(MergeWork.newBuilder().addAllParts(Division.mergedParts(task)));
+        } else if (step.path().startsWith(StepKey.CANDIDATE)) {
+            work.addAllLeftOutParts(Division.unusedPatches(task));
         }
         var agent = view.agent(Objects.requireNonNull(step.holder()).agentUid());
         if (agent != null && agent.coordinates() && shape instanceof Tree && settings.tools().isEmpty() && !reviews

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.hivemind.DivisionPlan;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -36,6 +37,7 @@ final class DivisionPrompts {
     /** These limits keep the coordinator's request within a context of 16,000 tokens. */
     private static final int MAX_REQUEST_BYTES = 8 << 10;
     private static final int MAX_OUTPUT_BYTES = 3 << 10;
+    private static final int MAX_LINE_BYTES = 300;
 
     private DivisionPrompts() {}
 
@@ -50,6 +52,23 @@ final class DivisionPrompts {
                 .findFirst()
                 .map(part -> ofPart(spec, part, parts.size()))
                 .orElse(spec);
+    }
+
+    /** What a later candidate is told of the parts that the merged patch lacks. Empty: it lacks none. */
+    static String leftOut(Task task) {
+        var withPatch = Division.unusedPatches(task);
+        return Division.parts(task)
+                .stream()
+                .flatMap(part -> Division.whyLeftOut(task, part.path())
+                        .map(why -> "\n" + part.path() + ", which had "
+                                + Excerpts.line(String.join(", ", part.files()), MAX_LINE_BYTES)
+                                + ", was left out, because " + Excerpts.line(why, MAX_LINE_BYTES) + "."
+                                + (withPatch.contains(part.path())
+                                        ? " Its patch is in the file $" + AgentVariables.LEFT_OUT + "/"
+                                                + part.path().replace('/', '-') + ".patch. Take from it what is right."
+                                        : ""))
+                        .stream())
+                .collect(Collectors.joining());
     }
 
     private static TaskSpec ofCoordinator(TaskSpec spec, Task task) {

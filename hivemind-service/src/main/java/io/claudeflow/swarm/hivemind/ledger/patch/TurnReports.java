@@ -55,7 +55,7 @@ public final class TurnReports {
                 .filter(step -> VoteSteps.number(step.path()) < VoteSteps.number(path) && step.hasCompleted())
                 .map(step -> Excerpts.head(note(task, step, proofs, handOver.isPresent()), MAX_NOTE_BYTES - 2))
                 .reduce((earlier, later) -> earlier + "\n\n" + later)
-                .map(notes -> notes + handOver.map(text -> "\n\n" + text).orElse(""));
+                .map(notes -> notes + DivisionPrompts.leftOut(task) + handOver.map(text -> "\n\n" + text).orElse(""));
     }
 
     private static String handOver(Task task, Step from) {

@@ -140,7 +140,9 @@ final class Reruns {
                         if (StepKey.isOfDivision(step.path())) {
                             return !keepsDivision
                                     ? step.reset(false).ended(NOT_RUN)
-                                    : isKept.test(step) ? step : reset.apply(step).ended(NOT_RUN);
+                                    : isKept.test(step) && (keepsPatches || step.path().equals(StepKey.COORDINATOR))
+                                            ? step
+                                            : reset.apply(step).ended(NOT_RUN);
                         }
                         if (!step.path().startsWith(StepKey.CANDIDATE) || needsNewAnswers
                                 || Division.isMerge(task, step.path())) {

@@ -65,6 +65,8 @@ public final class AgentVariables {
     public static final String BASELINE = "SWARM_BASELINE";
     /** In the shell of a model that works on a failed check: the file with that check's whole output. */
     public static final String CHECK_OUTPUT = "SWARM_CHECK_OUTPUT";
+    /** In the shell of a model that goes on from merged parts: the folder with the patches of the parts that were left out. */
+    public static final String LEFT_OUT = "SWARM_LEFT_OUT";
     /** For a candidate that takes its turn after others: what each of them has concluded and changed, and why that did not count. */
     public static final String EARLIER_CANDIDATES = "SWARM_EARLIER_CANDIDATES";
     /** In a script of a subtask with items: the item of this run. */

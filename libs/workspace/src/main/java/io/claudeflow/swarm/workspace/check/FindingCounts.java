@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class FindingCounts {
     private final NavigableMap<String, Integer> byFile = new TreeMap<>();
     private final FindingMessages messages = new FindingMessages();
     private final InputPaths inputs;
+    private final BiConsumer<String, String> observer;
     /** The file whose name has stood on a line of its own, in the present paragraph. */
     private @Nullable String heading;
     private boolean headingHasFindings;
@@ -41,6 +43,12 @@ public final class FindingCounts {
      * @param paths the files that the check has run on
      */
     public FindingCounts(String output, Collection<String> paths) {
+        this(output, paths, (_, _) -> {});
+    }
+
+    /** @param observer gets the file and the text of each finding */
+    public FindingCounts(String output, Collection<String> paths, BiConsumer<String, String> observer) {
+        this.observer = observer;
         inputs = new InputPaths(paths);
         var previous = "";
         for (var whole : (Iterable<String>) output.lines()::iterator) {
@@ -116,6 +124,7 @@ public final class FindingCounts {
     private void add(String path, String message, String example) {
         byFile.merge(path, 1, Integer::sum);
         messages.add(message, example);
+        observer.accept(path, example);
     }
 
     public int count() {
