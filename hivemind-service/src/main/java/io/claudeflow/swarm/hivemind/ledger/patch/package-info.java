@@ -9,6 +9,8 @@
  *     |  +--- it cannot start or finds no agent; stopIfMissing, and it lacks
  *     |       a dependency; requireProof, and it rules out a proof -------------&gt; FAILED
  *     v
+ *  DIVIDING    Only in turn, after a baseline with findings in many files: coordinator --&gt; parts, side by side (Division).
+ *     v
  *  WORKING     candidate --&gt; check --&gt; proof, if its patch needs one. At once, for all candidates in parallel; in turn, for one.
  *     |  ^     A baseline that has failed within a minute runs once more beside the first candidates.
  *     |  +--- no step is open and no patch is proven: a further round (Repairs)
@@ -30,6 +32,12 @@
  * </pre>
  *
  * A baseline or a check that seems to need the network fails the task, unless a patch has passed ({@code NetworkStop}). The task's deadline fails it in every state before CHOSEN, even if a patch has passed. After CHOSEN, the deadline completes it.
+ *
+ * <h2>A wide failure</h2>
+ * A part cannot be judged alone, because its findings may come from the files of another part. So parts have no check. The first candidate merges
+ * their patches without a model, and is then checked and reviewed like any other. It does not use up one of the task's candidates. The merge leaves out a
+ * part that has failed or whose patch alone shows that it weakens the check, and each file that conflicts with an earlier part. Whether a comment
+ * silences the checker shows only when the merged patch is checked. A retry keeps the plan and the completed parts, unless the request has changed.
  *
  * <h2>Who wins</h2>
  * Only a patch that has passed can win. The finalists come from the first of these ranks that has a patch, however many candidates the others have.
