@@ -15,7 +15,7 @@ from programs import PEER_SETTINGS, LocalSwarm, Stop, end_of, git, logged, outpu
 FOLDER_ANNOTATION = "swarm.claudeflow.io/folder"
 # The default prompt of swarm fix, with the check that the swarm names elsewhere.
 PEER_TASK = (
-    "Make the failing check `{}` pass\n\nFind the cause, and fix it with a small change."
+    "Make the failing check `{}` pass\n\nFind the cause, and fix it."
     " Do not skip or remove tests, and change what a test expects only if that is wrong."
 )
 # These are the swarm's limits. The peer's own 30 s would cut many test suites short, and nothing else would stop a free model.
