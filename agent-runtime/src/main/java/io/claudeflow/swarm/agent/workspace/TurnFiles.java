@@ -1,11 +1,8 @@
 package io.claudeflow.swarm.agent.workspace;
 
 import io.claudeflow.swarm.agent.artifact.ArchiveClient;
-import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
-import io.claudeflow.swarm.mesh.hivemind.DivisionPlan;
-import io.claudeflow.swarm.workspace.check.FindingCounts;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.PatchWriter;
 import java.io.BufferedOutputStream;
@@ -16,7 +13,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
@@ -31,7 +27,6 @@ public final class TurnFiles {
     /** The most characters of a check's output that are kept. */
     public static final int MAX_OUTPUT_CHARS = 8 << 20;
     private static final int MAX_OUTPUT_BYTES = 4 * MAX_OUTPUT_CHARS;
-    private static final int MAX_FINDINGS_CHARS = 16 << 10;
 
     private final String taskUid;
     private final LlmWork work;
@@ -85,23 +80,6 @@ public final class TurnFiles {
     /** The whole output of the latest failed check of the files that this step's model begins with. */
     public Optional<String> outputForModel() throws IOException {
         return work.getFailedCheck().isEmpty() ? Optional.empty() : outputOf(work.getFailedCheck());
-    }
-
-    /**
-     * The findings that a part has to fix, one in each line, as far as they fit into its prompt.
-     *
-     * @param patterns those of the part's files
-     */
-    public String findingsOf(List<String> patterns, Collection<String> inputs) throws IOException {
-        var lines = new StringBuilder();
-        var _ = new FindingCounts(outputForModel().orElse(""), inputs, (file, finding) -> {
-            if (lines.length() < MAX_FINDINGS_CHARS && DivisionPlan.covers(patterns, file)) {
-                lines.append(finding).append('\n');
-            }
-        });
-        return lines + (lines.length() < MAX_FINDINGS_CHARS
-                ? ""
-                : "[Further findings are in the file $" + AgentVariables.CHECK_OUTPUT + ".]");
     }
 
     /** Writes the patch of each part that the merge has left out, such as {@code part-2.patch}. Returns false if there is no such part. */

@@ -19,7 +19,6 @@ import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
-import io.claudeflow.swarm.mesh.hivemind.DivisionPlan;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
@@ -44,7 +43,6 @@ final class StepPrompt {
     /** The room that a prompt leaves for the entries after it. */
     private static final int REPLY_BYTES = 12 << 10;
     private static final String CONTENT = "content of the item";
-    private static final String OWN_FINDINGS = "findings in your files";
     private static final String NOTES = "notes on the parts";
     private static final String ON_A_PART = "The data is too long for one request, so this is only one part of it: %s. Do not give the final answer yet."
             + " Write down all that this part contributes to the task, with exact names, values and counts. A later step merges the notes on all"
@@ -91,8 +89,7 @@ final class StepPrompt {
         data = new LinkedHashMap<>(new TreeMap<>(request.parameters()));
         var splittable = addResults(results, files);
         if (files.step().startsWith(StepKey.PART)) {
-            data.put(OWN_FINDINGS,
-                    files.turn().findingsOf(block(DivisionPlan.OWN_FILES).lines().toList(), files.base().keySet()));
+            PartData.addTo(data, files, output.mask().and(output.fileSecrets()), parts.model().context());
         }
         // The item comes last, so that providers can cache what all items share.
         if (item != null) {
@@ -255,7 +252,7 @@ final class StepPrompt {
         if (!work.getChecked() || !work.getToolsList().contains(BuiltInTools.SHELL)) {
             return work.getToolsCount() > 0 ? Prompts.Work.WITH_TOOLS : Prompts.Work.WITHOUT_TOOLS;
         }
-        if (data.containsKey(OWN_FINDINGS)) {
+        if (data.containsKey(PartData.FINDINGS)) {
             return Prompts.Work.ON_PART;
         }
         return work.getWideFailure() ? Prompts.Work.ON_WIDE_FAILURE : Prompts.Work.ON_CODE;

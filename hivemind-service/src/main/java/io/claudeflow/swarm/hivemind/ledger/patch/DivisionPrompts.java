@@ -6,7 +6,9 @@ import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.hivemind.DivisionPlan;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** What the coordinator of a wide failure and its parts are asked. */
@@ -20,8 +22,9 @@ final class DivisionPrompts {
             - The job takes as long as its slowest part, so give the parts about equal work. Do not make a part for only a few quick findings.
             - Keep files together that have to change together.
             - Give only one part if one small change would fix nearly everything, as when many tests fail on one renamed function.
-            - The agents see the request and the findings of their own files, so do not repeat those. Use the instruction only for what the parts \
-            have to agree on, such as a name, or who may change a shared file that is not listed. It may be empty.
+            - The agents see the request, their files and their findings, so do not repeat those, and do not guess at code that you cannot see. Use \
+            an instruction only for what the parts have to agree on, such as who may change a shared file that is not listed. Every agent reads the \
+            instructions of all parts, so say each thing once. Most instructions can be empty.
             Answer at once and briefly, because all agents wait for you.""";
     private static final String SCHEMA = """
             {"type":"object","properties":{"parts":{"type":"array","items":{"type":"object","properties":{"files":{"type":"array",\
@@ -33,7 +36,9 @@ final class DivisionPrompts {
             This work is divided among %d agents that work at the same time, each in its own copy. Fix the findings in your files, which are listed \
             below. Other agents have the other files with findings, so do not change those. Change any further file only if your findings have \
             their cause there, and then as few of its lines as you can. The check cannot pass in your copy, and findings that come from the other \
-            agents' files may stay, even in your files. End as soon as your own share is done.""";
+            agents' files may stay, even in your files. The job waits for its slowest agent, and the agents may share one machine. So run \
+            the check only on your own files or tests if it allows that, and run no other test suite. The merged patch gets the whole check and a \
+            review. End as soon as your own share is done.""";
     /** These limits keep the coordinator's request within a context of 16,000 tokens. */
     private static final int MAX_REQUEST_BYTES = 8 << 10;
     private static final int MAX_OUTPUT_BYTES = 3 << 10;
@@ -50,7 +55,7 @@ final class DivisionPrompts {
         return parts.stream()
                 .filter(part -> part.path().equals(path))
                 .findFirst()
-                .map(part -> ofPart(spec, part, parts.size()))
+                .map(part -> ofPart(spec, part, parts))
                 .orElse(spec);
     }
 
@@ -93,14 +98,22 @@ final class DivisionPrompts {
                 .collect(Collectors.joining("\n"));
     }
 
-    private static TaskSpec ofPart(TaskSpec spec, DivisionPlan.Part part, int count) {
+    private static TaskSpec ofPart(TaskSpec spec, DivisionPlan.Part own, List<DivisionPlan.Part> parts) {
         var data = new HashMap<>(spec.parameters());
-        data.put(DivisionPlan.OWN_FILES, String.join("\n", part.files()));
-        if (!part.instruction().isBlank()) {
-            data.put("what the coordinator proposes", part.instruction());
+        data.put(DivisionPlan.OWN_FILES, String.join("\n", own.files()));
+        var instructions = parts.stream()
+                .filter(part -> !part.instruction().isBlank())
+                .sorted(Comparator.comparing(part -> !part.equals(own)))
+                .map(part -> (part.equals(own)
+                        ? "To you: "
+                        : "To the agent with " + Excerpts.line(String.join(", ", part.files()), MAX_LINE_BYTES) + ": ")
+                        + part.instruction())
+                .collect(Collectors.joining("\n"));
+        if (!instructions.isEmpty()) {
+            data.put("what the coordinator proposes", Excerpts.head(instructions, MAX_REQUEST_BYTES));
         }
         return spec.toBuilder()
-                .script(spec.script().stripTrailing() + PART.formatted(count))
+                .script(spec.script().stripTrailing() + PART.formatted(parts.size()))
                 .parameters(data)
                 .llm(spec.llm().withAnswer(null))
                 .build();
