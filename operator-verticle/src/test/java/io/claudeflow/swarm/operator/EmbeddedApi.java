@@ -28,7 +28,9 @@ final class EmbeddedApi {
     private static KubernetesClient start() {
         try {
             var server = ApiServer
-                    .start(Vertx.vertx(), ApiServerConfig.local(0, null, Credentials.create(CertificateAuthority.create("test"), List.of())))
+                    .start(Vertx.vertx(),
+                            ApiServerConfig.local(0, null,
+                                    Credentials.create(CertificateAuthority.create("test"), List.of())))
                     .await(20, TimeUnit.SECONDS);
             var client = new KubernetesClientBuilder()
                     .withConfig(Config.fromKubeconfig(server.kubeconfig("test").yaml()))

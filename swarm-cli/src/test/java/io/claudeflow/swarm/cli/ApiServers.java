@@ -22,7 +22,10 @@ enum ApiServers {
         @Override
         AutoCloseable start(Path folder, Path kubeconfig) throws IOException, TimeoutException {
             var vertx = Vertx.vertx();
-            var server = ApiServer.start(vertx, ApiServerConfig.local(0, null, Credentials.create(CertificateAuthority.create("test"), List.of())))
+            var server = ApiServer
+                    .start(vertx,
+                            ApiServerConfig.local(0, null,
+                                    Credentials.create(CertificateAuthority.create("test"), List.of())))
                     .await(30, TimeUnit.SECONDS);
             server.kubeconfig("test").write(kubeconfig);
             return () -> {

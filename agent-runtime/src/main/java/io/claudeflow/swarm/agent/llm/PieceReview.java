@@ -157,7 +157,10 @@ public final class PieceReview {
         if (room < MIN_PIECE_CHARS) {
             throw new NoAnswerException("the model's context has no room for a piece of the patch");
         }
-        return pieces.divide(unread, room).stream().map(piece -> new Call(piece, filled(frame, piece), maxChars)).toList();
+        return pieces.divide(unread, room)
+                .stream()
+                .map(piece -> new Call(piece, filled(frame, piece), maxChars))
+                .toList();
     }
 
     /** Shortens the data beside the patch to make room for the patch, but leaves that data half of the request. */
@@ -191,7 +194,8 @@ public final class PieceReview {
             }
             switch (next(outcomes).resultNow()) {
                 case Answered(var piece, var verdict) -> calls.store(
-                        new Entry.Part(source, piece.from(), piece.to(), pieces.label(piece), verdict.toString(), null));
+                        new Entry.Part(source, piece.from(), piece.to(), pieces.label(piece), verdict.toString(),
+                                null));
                 case TooLong(var piece, var maxChars) -> waiting.addAll(plan(piece, maxChars));
                 case Failed(var cause) -> failure = failure == null ? cause : failure;
             }

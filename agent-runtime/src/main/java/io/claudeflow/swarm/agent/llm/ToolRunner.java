@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the calls of a reply. {@link Entry.Calling} is durable before a tool runs, and {@link Entry.Called} after it. So after a crash it is
  * known which call may have run, and only a repeatable one runs again.
  */
-final class ToolRunner {
+public final class ToolRunner {
 
     private static final int ID_DIGITS = 8;
 
@@ -145,7 +145,7 @@ final class ToolRunner {
     }
 
     /** Keeps the head and the tail of a long text. */
-    static String cut(String text, int most) {
+    public static String cut(String text, int most) {
         if (text.length() <= most) {
             return text;
         }

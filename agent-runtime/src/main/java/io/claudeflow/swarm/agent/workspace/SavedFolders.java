@@ -41,7 +41,8 @@ public record SavedFolders(StepKey key, ArchiveClient memory, InputSources sourc
         if (bytes > MAX_CHECKPOINT_BYTES) {
             throw new IOException("they have more than " + (MAX_CHECKPOINT_BYTES >> 20) + " MiB" + RunFiles.ADVICE);
         }
-        var upload = memory.upload(AttemptLog.owner(key.taskUid()), StoredArchive.checkpoints(key.taskUid(), key.path()) + UUID.randomUUID(), 1,
+        var upload = memory.upload(AttemptLog.owner(key.taskUid()),
+                StoredArchive.checkpoints(key.taskUid(), key.path()) + UUID.randomUUID(), 1,
                 _ -> {});
         ZipFiles.write(files, upload);
         return new SavedFolder(upload.complete(), null, emptyFolders, missing);

@@ -97,7 +97,9 @@ public final class TurnFiles {
     /** The changes of the earlier candidate that this one goes on from. Empty: there is no such candidate. */
     Optional<Changes> handedOn() throws IOException {
         if (handedOn == null && !work.getBeginsWith().isEmpty()) {
-            handedOn = new StepChanges(taskUid, memory, sources).of(List.of(work.getBeginsWith())).firstEntry().getValue();
+            handedOn = new StepChanges(taskUid, memory, sources).of(List.of(work.getBeginsWith()))
+                    .firstEntry()
+                    .getValue();
         }
         return Optional.ofNullable(handedOn);
     }

@@ -85,7 +85,9 @@ final class OutputRecords {
     }
 
     private static Findings read(OutputRecord.Findings record) {
-        var groups = record.getGroupsList().stream().map(group -> new Findings.Group(group.getPattern(), group.getCount()));
+        var groups = record.getGroupsList()
+                .stream()
+                .map(group -> new Findings.Group(group.getPattern(), group.getCount()));
         return new Findings(record.getCount(), record.getFiles(), groups.toList(), record.getMessages());
     }
 

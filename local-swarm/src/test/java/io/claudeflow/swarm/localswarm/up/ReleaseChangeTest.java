@@ -36,7 +36,11 @@ class ReleaseChangeTest {
         var change = new ReleaseChange(data, ApiServerKind.EMBEDDED);
         var mark = folder.resolve("release-embedded");
         var vertx = Vertx.vertx();
-        var server = ApiServer.start(vertx, ApiServerConfig.local(0, null, Credentials.create(CertificateAuthority.create("test"), List.of()))).await();
+        var server = ApiServer
+                .start(vertx,
+                        ApiServerConfig.local(0, null,
+                                Credentials.create(CertificateAuthority.create("test"), List.of())))
+                .await();
         server.kubeconfig("test").write(data.kubeconfig());
         try (var client = KubernetesClients.with(Config.fromKubeconfig(data.kubeconfig().toFile())).build()) {
             client.resource(

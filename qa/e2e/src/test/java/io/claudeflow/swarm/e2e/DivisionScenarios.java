@@ -40,23 +40,24 @@ abstract class DivisionScenarios {
 
     @BeforeEach
     void writeProject() {
-        terminal.ok("""
-                for name in m{0..3}{a,b}; do printf 'a = old(1)\\nb = old(2)\\n' > $name.py; done
-                seq -f 'setting%g = 0' 20 > shared.py
-                cat > check.py <<'EOF'
-                import ast, glob, sys
-                names = sorted(glob.glob("m*.py"))
-                for name in names:
-                    try:
-                        ast.parse(open(name).read())
-                    except SyntaxError as error:
-                        sys.exit(f"{name}:{error.lineno}: invalid syntax")
-                found = [f"{name}:{number}: old is deprecated" for name in names for number, line in enumerate(open(name), 1)
-                         if "old(" in line and "noqa" not in line]
-                sys.exit("\\n".join(found) or 0)
-                EOF
-                commit
-                """);
+        terminal.ok(
+                """
+                        for name in m{0..3}{a,b}; do printf 'a = old(1)\\nb = old(2)\\n' > $name.py; done
+                        seq -f 'setting%g = 0' 20 > shared.py
+                        cat > check.py <<'EOF'
+                        import ast, glob, sys
+                        names = sorted(glob.glob("m*.py"))
+                        for name in names:
+                            try:
+                                ast.parse(open(name).read())
+                            except SyntaxError as error:
+                                sys.exit(f"{name}:{error.lineno}: invalid syntax")
+                        found = [f"{name}:{number}: old is deprecated" for name in names for number, line in enumerate(open(name), 1)
+                                 if "old(" in line and "noqa" not in line]
+                        sys.exit("\\n".join(found) or 0)
+                        EOF
+                        commit
+                        """);
     }
 
     /** The coordinator, a candidate, or the number of a part. */
@@ -127,7 +128,8 @@ abstract class DivisionScenarios {
     @ParameterizedTest
     @ValueSource(strings = {"sed -i 's/$/  # noqa/' m2*.py", "echo 'def (' >> m2a.py", "true"})
     void theNextTurnHasOnlyToRedoAPartThatCheatsOrBreaksItsFilesOrDoesNothing(String command) {
-        files.provider.model = model(Map.of("2", command, CANDIDATE, "sed -i '/def/d; s/  # noqa//' m2*.py; " + fixOf("2")));
+        files.provider.model = model(
+                Map.of("2", command, CANDIDATE, "sed -i '/def/d; s/  # noqa//' m2*.py; " + fixOf("2")));
 
         terminal.ok(FIX + "--apply").says("Proven:");
 
@@ -194,7 +196,8 @@ abstract class DivisionScenarios {
             if (role(turn).equals("3") && !done.getAndSet(true)) {
                 Awaitility.await("the other parts")
                         .atMost(Duration.ofMinutes(2))
-                        .until(() -> terminal.value("swarm task items " + task + " | grep -c 'part/.*Completed' || true")
+                        .until(() -> terminal
+                                .value("swarm task items " + task + " | grep -c 'part/.*Completed' || true")
                                 .equals("3"));
                 fault.run();
             }
@@ -209,7 +212,8 @@ abstract class DivisionScenarios {
         var task = "divided-" + victim;
         beforeTheLastPart(task, () -> files.kill(victim.equals("leader")
                 ? List.of(files.leader())
-                : terminal.stdout("k get pods -l component=" + victim + " -o custom-columns=:metadata.name --no-headers")
+                : terminal
+                        .stdout("k get pods -l component=" + victim + " -o custom-columns=:metadata.name --no-headers")
                         .lines()));
 
         terminal.ok("fix " + task + " --in-turn --check 'python3 check.py'");

@@ -17,21 +17,24 @@ abstract class MergeScenarios {
     }
 
     private void submit(String name, String subtasks) {
-        terminal.ok("""
-                seq 7 > f
-                swarm apply --input . -f - <<'EOF'
-                {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: %s}, spec: {subtasks: [%s]}}
-                EOF
-                """.formatted(name, subtasks));
+        terminal.ok(
+                """
+                        seq 7 > f
+                        swarm apply --input . -f - <<'EOF'
+                        {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmTask, metadata: {name: %s}, spec: {subtasks: [%s]}}
+                        EOF
+                        """
+                        .formatted(name, subtasks));
     }
 
     @Test
     void theChangesOfADiamondAreMergedByLines() {
-        submit("diamond", """
-                {name: top, task: sed -i s/1/top/ f},
-                {name: left, dependsOn: [top], task: sed -i s/top/left/ f},
-                {name: right, dependsOn: [top], items: ['3', '5'], task: sed -i s/$ITEM/item$ITEM/ f},
-                {name: join, dependsOn: [left, right], task: 'sed -i s/7/join/ f; echo $(cat f) $(grep -c ^+ $SWARM_PATCH)'}""");
+        submit("diamond",
+                """
+                        {name: top, task: sed -i s/1/top/ f},
+                        {name: left, dependsOn: [top], task: sed -i s/top/left/ f},
+                        {name: right, dependsOn: [top], items: ['3', '5'], task: sed -i s/$ITEM/item$ITEM/ f},
+                        {name: join, dependsOn: [left, right], task: 'sed -i s/7/join/ f; echo $(cat f) $(grep -c ^+ $SWARM_PATCH)'}""");
 
         terminal.run("ended diamond").says("Completed", "left 2 item3 4 item5 6 join 4");
         assertEquals(List.of("left", "item3", "item5", "join"), files.addedLines("diamond"));

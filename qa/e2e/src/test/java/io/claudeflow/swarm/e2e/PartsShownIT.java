@@ -60,7 +60,8 @@ class PartsShownIT {
         } else if (prompt.startsWith("Add a note.")) {
             return ScriptedProvider.shell("echo note > notes.md");
         }
-        return ScriptedProvider.shell("sed -i s/old/new/ " + (prompt.contains("a.txt\nb.txt") ? "[ab]" : "[c-f]") + ".txt");
+        return ScriptedProvider
+                .shell("sed -i s/old/new/ " + (prompt.contains("a.txt\nb.txt") ? "[ab]" : "[c-f]") + ".txt");
     }
 
     private static void assertTheCommandsKnowTheParts(LlmSwarm swarm) {

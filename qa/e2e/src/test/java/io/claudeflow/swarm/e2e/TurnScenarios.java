@@ -110,11 +110,12 @@ abstract class TurnScenarios {
         assertEquals(List.of("900", "100"),
                 List.of(served.get(1).outputs().getLast().strip(), served.get(3).outputs().getLast().strip()));
         assertTrue(terminal.file("said.txt").contains("had 900 findings before, and still fails with 10"));
-        terminal.ok("""
-                test $(grep -c WRONG notes.txt) = 900
-                swarm $(grep 'say yes with: .* --apply --yes$' said.txt | grep -o 'task diff [^ ]* --step candidate/1') --apply --yes
-                test $(grep -c WRONG notes.txt) = 10
-                """);
+        terminal.ok(
+                """
+                        test $(grep -c WRONG notes.txt) = 900
+                        swarm $(grep 'say yes with: .* --apply --yes$' said.txt | grep -o 'task diff [^ ]* --step candidate/1') --apply --yes
+                        test $(grep -c WRONG notes.txt) = 10
+                        """);
     }
 
     @Test

@@ -150,7 +150,8 @@ public final class Explanation {
         long bytes = candidate.path("patchBytes").asLong();
         var name = candidate.path("name").asText();
         boolean hasModel = candidate.has("model") && !Candidate.isMerge(name, decision);
-        return Candidate.title(name, decision) + (hasModel ? " (" + candidate.path("model").asText() + ")" : "") + " on "
+        return Candidate.title(name, decision) + (hasModel ? " (" + candidate.path("model").asText() + ")" : "")
+                + " on "
                 + candidate.path("agent").asText("no agent")
                 + (candidate.has("failedRounds") ? ", round " + (candidate.path("failedRounds").size() + 1) : "") + ": "
                 + (bytes == 0 ? "no patch" : "a patch of " + bytes + " bytes")

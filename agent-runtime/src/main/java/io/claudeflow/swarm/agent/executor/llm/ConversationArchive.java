@@ -26,7 +26,8 @@ record ConversationArchive(@Nullable SharedEntries entries, StepKey key, String 
             return Future.succeededFuture();
         }
         var json = Json.write(
-                new ConversationPart.Archived(key.taskUid(), task, key.path(), key.attempt(), Instant.now(), checkpoint));
+                new ConversationPart.Archived(key.taskUid(), task, key.path(), key.attempt(), Instant.now(),
+                        checkpoint));
         var type = succeeded && items.isOfExtract() ? TaskData.ITEM_CONVERSATION_TYPE : TaskData.CONVERSATION_TYPE;
         return entries.archive(key.taskUid(), ConversationPart.archiveKey(key), type, json)
                 .onSuccess(_ -> output.stored(DataPiece.Kind.CONVERSATION, json))

@@ -161,9 +161,10 @@ final class ConversationFolder implements Closeable {
             if (!state.equals(saved)) {
                 discardReplaced();
                 var ignored = state.ignored().stream().limit(NAMED_PATHS).collect(Collectors.joining(", "));
-                conversation.folder(files.savedFolders().save(folder.changes(state),
-                        state.emptyFolders().stream().limit(MAX_EMPTY_FOLDERS).toList(),
-                        ignored.isEmpty() ? "" : "ignored files such as " + ignored)
+                conversation.folder(files.savedFolders()
+                        .save(folder.changes(state),
+                                state.emptyFolders().stream().limit(MAX_EMPTY_FOLDERS).toList(),
+                                ignored.isEmpty() ? "" : "ignored files such as " + ignored)
                         .withPassed(last == null ? null : last.passed()));
                 replaced = last == null || last.sharesArchiveWithPassed() ? null : last;
                 saved = state;

@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
+import io.claudeflow.swarm.agent.llm.ToolRunner;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.text.SecretMask;
-import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.hivemind.DivisionPlan;
 import io.claudeflow.swarm.workspace.check.FindingCounts;
@@ -18,8 +18,8 @@ final class PartData {
     private static final String BASELINE = "result of baseline";
     private static final int MAX_FINDINGS_CHARS = 16 << 10;
     private static final int MAX_FILES_BYTES = 64 << 10;
-    /** The check's output is mostly about other parts, but it begins with the command. */
-    private static final int MAX_BASELINE_CHARS = 3_000;
+    /** The check's output is mostly about other parts, but it begins with the command, and ends with the errors of failed tests. */
+    private static final int MAX_BASELINE_CHARS = 6_000;
 
     private PartData() {}
 
@@ -37,7 +37,7 @@ final class PartData {
             }
         });
         if (output.isPresent()) {
-            data.computeIfPresent(BASELINE, (_, text) -> ShortText.of(text, MAX_BASELINE_CHARS));
+            data.computeIfPresent(BASELINE, (_, text) -> ToolRunner.cut(text, MAX_BASELINE_CHARS));
         }
         data.put(FINDINGS, lines + (lines.length() < MAX_FINDINGS_CHARS
                 ? ""

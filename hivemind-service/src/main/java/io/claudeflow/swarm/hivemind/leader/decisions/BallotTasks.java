@@ -157,7 +157,8 @@ public final class BallotTasks {
 
     private static Timeouts timeouts(Decision decision, long delayMillis) {
         var deadline = decision.rules().deadline();
-        return Timeouts.of(null, deadline.dividedBy(QUEUE_TIMEOUT_DIVISOR), null, null, deadline.plusMillis(delayMillis),
+        return Timeouts.of(null, deadline.dividedBy(QUEUE_TIMEOUT_DIVISOR), null, null,
+                deadline.plusMillis(delayMillis),
                 StepPlace.AGENT);
     }
 

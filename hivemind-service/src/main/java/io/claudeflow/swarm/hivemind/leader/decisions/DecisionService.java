@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.hivemind.leader.decisions;
 
-import io.claudeflow.swarm.hivemind.leader.llm.Divisions;
 import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
+import io.claudeflow.swarm.hivemind.leader.llm.Divisions;
 import io.claudeflow.swarm.hivemind.leader.term.Admission;
 import io.claudeflow.swarm.hivemind.leader.term.LeaderMetrics;
 import io.claudeflow.swarm.hivemind.leader.term.LedgerWaiters;

@@ -185,8 +185,9 @@ public final class GatewayRequests {
                 .toList();
         Future<LedgerResult> written = call.usage().equals(TokenUsage.NONE)
                 ? Future.succeededFuture(new LedgerResult.Done(view.seq()))
-                : log.submit(new LedgerCommand.CountUsage(call.id(), call.taskUid(), call.usage(), call.period(), models,
-                        call.step().startsWith(StepKey.PART) ? call.step() : ""));
+                : log.submit(
+                        new LedgerCommand.CountUsage(call.id(), call.taskUid(), call.usage(), call.period(), models,
+                                call.step().startsWith(StepKey.PART) ? call.step() : ""));
         for (var limit : limits.values()) {
             if (call.overloaded()) {
                 limit.refused(call.id(), now);

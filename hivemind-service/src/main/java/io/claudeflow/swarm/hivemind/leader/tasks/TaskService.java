@@ -1,8 +1,8 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
-import io.claudeflow.swarm.hivemind.leader.llm.Divisions;
 import io.claudeflow.swarm.hivemind.leader.callers.CallerAuthenticator;
 import io.claudeflow.swarm.hivemind.leader.dispatch.PlacementReport;
+import io.claudeflow.swarm.hivemind.leader.llm.Divisions;
 import io.claudeflow.swarm.hivemind.leader.term.LedgerWaiters;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;

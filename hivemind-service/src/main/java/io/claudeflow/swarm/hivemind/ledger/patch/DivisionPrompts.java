@@ -105,12 +105,12 @@ final class DivisionPrompts {
                 .filter(part -> !part.instruction().isBlank())
                 .sorted(Comparator.comparing(part -> !part.equals(own)))
                 .map(part -> (part.equals(own)
-                        ? "To you: "
-                        : "To the agent with " + Excerpts.line(String.join(", ", part.files()), MAX_LINE_BYTES) + ": ")
+                        ? "With your files: "
+                        : "With the files " + Excerpts.line(String.join(", ", part.files()), MAX_LINE_BYTES) + ": ")
                         + part.instruction())
                 .collect(Collectors.joining("\n"));
         if (!instructions.isEmpty()) {
-            data.put("what the coordinator proposes", Excerpts.head(instructions, MAX_REQUEST_BYTES));
+            data.put("notes of the coordinator, which all agents read", Excerpts.head(instructions, MAX_REQUEST_BYTES));
         }
         return spec.toBuilder()
                 .script(spec.script().stripTrailing() + PART.formatted(parts.size()))

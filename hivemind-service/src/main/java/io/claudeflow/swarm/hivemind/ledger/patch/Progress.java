@@ -139,7 +139,8 @@ public final class Progress {
     /** What the findings of a failed check add to the words "its patch has failed the check". Empty: they are unknown or as many as before. */
     static String clause(Task task, Step candidate) {
         int before = baselineCount(task);
-        var findings = findings(VoteSteps.check(task, candidate)).filter(found -> before > 0 && found.count() != before);
+        var findings = findings(VoteSteps.check(task, candidate))
+                .filter(found -> before > 0 && found.count() != before);
         if (findings.isEmpty()) {
             return "";
         }

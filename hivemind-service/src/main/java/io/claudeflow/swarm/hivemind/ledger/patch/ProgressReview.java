@@ -43,7 +43,9 @@ final class ProgressReview {
                     .script(PROMPT)
                     .parameters(Map.of("check of the earlier files", earlier, "check with the patch",
                             attempt.check().resultOrEmpty(), "doubt",
-                            attempt.doubt().isEmpty() ? "the patch has more findings than the earlier files" : attempt.doubt(),
+                            attempt.doubt().isEmpty()
+                                    ? "the patch has more findings than the earlier files"
+                                    : attempt.doubt(),
                             PatchReview.PATCH,
                             patch.patch() + (patch.patchBytes() > OutputLimits.MAX_PATCH_CHARS
                                     ? SHORTENED

@@ -64,6 +64,8 @@ public final class StepModels {
         if (!StepKey.makesPatch(path) || !PatchSettings.takesTurns(task)) {
             return 1;
         }
-        return !path.startsWith(StepKey.PART) && !isLast(task, path) ? CHEAPER_SHARE : PatchSettings.wantsReview(task) ? SHARE_BEFORE_REVIEW : 1;
+        return !path.startsWith(StepKey.PART) && !isLast(task, path)
+                ? CHEAPER_SHARE
+                : PatchSettings.wantsReview(task) ? SHARE_BEFORE_REVIEW : 1;
     }
 }

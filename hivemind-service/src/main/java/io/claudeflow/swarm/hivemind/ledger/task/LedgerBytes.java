@@ -86,9 +86,9 @@ public final class LedgerBytes {
     public static long of(Account account) {
         return ACCOUNT_OR_PAUSE + (long) RECORD * account.models().size()
                 + account.parts().stream().mapToLong(LedgerBytes::of).sum() + account.decided()
-                .stream()
-                .mapToLong(decided -> RECORD + text(decided.id()) + text(decided.tool()) + text(decided.by()))
-                .sum();
+                        .stream()
+                        .mapToLong(decided -> RECORD + text(decided.id()) + text(decided.tool()) + text(decided.by()))
+                        .sum();
     }
 
     /** The call that waits for an approval or for other tasks, and their results. */

@@ -62,7 +62,8 @@ class SuspendedCallsTest extends PromptFixture {
 
         suspend("t", 2, true);
         assertFalse(isToldToStopAfter(Duration.ofMillis(100)));
-        ask(new HivemindCommand.RecordUsage(1, "t", "", new TokenUsage(1, 10, 0, 0), 0, null, null, false, null)).await();
+        ask(new HivemindCommand.RecordUsage(1, "t", "", new TokenUsage(1, 10, 0, 0), 0, null, null, false, null))
+                .await();
         assertFalse(isToldToStopAfter(Duration.ofMillis(100)), "the answer may not be stored yet");
         var next = call(2);
 

@@ -52,7 +52,8 @@ class TaskDefaultsTest extends PromptFixture {
     }
 
     private Future<HivemindReply> callAfter(long tokens) {
-        ask(new HivemindCommand.RecordUsage(++ids, "t", "", new TokenUsage(1, tokens, 0, 0), 0, null, null, false, null))
+        ask(new HivemindCommand.RecordUsage(++ids, "t", "", new TokenUsage(1, tokens, 0, 0), 0, null, null, false,
+                null))
                 .await();
         return ask(new HivemindCommand.AdmitModelCall(++ids, new StepKey("t", "", 1), "c-coder-a", "p",
                 SwarmBudget.NONE, Instant.EPOCH, Duration.ZERO, 0, 0, new CallQuote("m", null, null)));

@@ -59,7 +59,9 @@ class ProgressRulesTest {
 
         assertEquals("candidate/0", beginsWith(vote, 1));
         var notes = TurnReports.notesFor(vote.task(), "candidate/1").orElseThrow();
-        assertTrue(notes.matches("(?s).*from 130 to 32; this progress is kept.*already have the changes of attempt 1.*undo.*11 != 12"), notes);
+        assertTrue(notes.matches(
+                "(?s).*from 130 to 32; this progress is kept.*already have the changes of attempt 1.*undo.*11 != 12"),
+                notes);
         turn(vote, 1, 5, NOTHING);
         assertEquals("candidate/1", beginsWith(vote, 2));
         assertNull(VoteSummary.of(vote.task(), null).unfinished());
@@ -139,8 +141,9 @@ class ProgressRulesTest {
     @Test
     void theMergedPartsAreHandedOnWhateverTheirCheckSays() {
         var vote = new TestVote(Map.of("inTurn", "true", "repairs", "0"), List.of(), Map.of()).wideBaseline(6);
-        vote.coordinator("""
-                {"parts": [{"files": ["f0", "f1", "f2"], "instruction": "a"}, {"files": ["f3", "f4", "f5"], "instruction": "b"}]}""");
+        vote.coordinator(
+                """
+                        {"parts": [{"files": ["f0", "f1", "f2"], "instruction": "a"}, {"files": ["f3", "f4", "f5"], "instruction": "b"}]}""");
         assertEquals("check/baseline", failedCheck(vote, "part/0"));
         vote.part(0, "");
         vote.part(1, "");
@@ -167,6 +170,7 @@ class ProgressRulesTest {
         vote.review(0, Review.Result.ACCEPTED);
 
         assertEquals(1, vote.task().candidates().size());
-        assertTrue(String.valueOf(Objects.requireNonNull(vote.task().outcome()).message()).contains("no patch is proven"));
+        assertTrue(
+                String.valueOf(Objects.requireNonNull(vote.task().outcome()).message()).contains("no patch is proven"));
     }
 }

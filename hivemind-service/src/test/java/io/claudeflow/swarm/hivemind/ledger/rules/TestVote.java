@@ -135,7 +135,8 @@ final class TestVote {
     void part(int number, String weakening) {
         var key = start(StepKey.PART + number);
         ledger.apply(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "done", false, 1, "",
-                "", output(key, 5, "", new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), weakening, "", "", "", ""))));
+                "",
+                output(key, 5, "", new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), weakening, "", "", "", ""))));
     }
 
     /** Ends the merge, but not its check. */

@@ -54,7 +54,10 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
                     .put("folder", Objects.toString(ended.folder(), null))
                     .removeNulls();
             ended.details().path("vote").optional("findings").ifPresent(count -> report.json().set("findings", count));
-            ended.details().path("vote").optional("unfinished").ifPresent(best -> report.json().set("unfinished", best));
+            ended.details()
+                    .path("vote")
+                    .optional("unfinished")
+                    .ifPresent(best -> report.json().set("unfinished", best));
             ended.details().optional("division").ifPresent(division -> report.json().set("division", division));
             files.forEach(report.json().putArray("files")::add);
             return report;

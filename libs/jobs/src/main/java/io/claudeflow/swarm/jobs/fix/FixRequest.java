@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param variables the names of the caller's variables that the check gets
  */
 public record FixRequest(String check, @Nullable String prompt, @Nullable Integer candidates, boolean atOnce,
-        boolean noPatchReview, @Nullable Integer repairs, @Nullable Integer parts, boolean requireProof, List<String> protect,
+        boolean noPatchReview, @Nullable Integer repairs, @Nullable Integer parts, boolean requireProof,
+        List<String> protect,
         @Nullable BigDecimal maxCost, @Nullable Long tokens, @Nullable Integer turns, @Nullable String repository,
         boolean pullRequest, @Nullable String tokenVariable, @Nullable String author, @Nullable String setup,
         @Nullable Boolean borrow, List<Path> borrowPaths, List<String> variables, @Nullable Boolean sandbox,
@@ -68,7 +69,8 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
         public @Nullable String execution;
 
         public FixRequest build() {
-            return new FixRequest(check, prompt, candidates, atOnce, noPatchReview, repairs, parts, requireProof, protect,
+            return new FixRequest(check, prompt, candidates, atOnce, noPatchReview, repairs, parts, requireProof,
+                    protect,
                     maxCost, tokens, turns, repository, pullRequest, tokenVariable, author, setup, borrow, borrowPaths,
                     variables, sandbox, network, timeout, execution);
         }

@@ -93,7 +93,9 @@ public record Candidate(String name, String agent, String phase, String check, S
 
     /** Its name and its model, without control characters. The merged parts have no model of their own. */
     public String label() {
-        return turn.merge() ? StepKey.labelOfMerge(name) : name + (turn.model().isEmpty() ? "" : " (" + oneLine(turn.model()) + ")");
+        return turn.merge()
+                ? StepKey.labelOfMerge(name)
+                : name + (turn.model().isEmpty() ? "" : " (" + oneLine(turn.model()) + ")");
     }
 
     /** The sentence that says why it did not count, without control characters. */

@@ -55,7 +55,8 @@ public final class MergeCommands {
             listener.say("To finish the " + merge.name() + ", read the resolved files, and then run:");
         }
         if (!toStage.isEmpty()) {
-            listener.say(git + "add -- " + Phrases.printable(toStage.stream().map(Phrases::quoted).collect(Collectors.joining(" "))));
+            listener.say(git + "add -- "
+                    + Phrases.printable(toStage.stream().map(Phrases::quoted).collect(Collectors.joining(" "))));
         }
         if (merge.continues()) {
             listener.say(git + merge.name() + " --continue");

@@ -18,7 +18,8 @@ import java.util.Locale;
  * @param cost such as "about $0.25"
  */
 public record Part(String name, List<String> files, int findings, String instruction, String phase, String state,
-        String agent, String model, long patchBytes, String leftOut, int turns, String lastCommand, long tokens, String cost) {
+        String agent, String model, long patchBytes, String leftOut, int turns, String lastCommand, long tokens,
+        String cost) {
     /** A line names as many files as fit into this length, and at least one. */
     private static final int MAX_NAMES_CHARS = 45;
 

@@ -81,7 +81,8 @@ public final class TaskChanges implements Closeable {
         if (step != null && chosen.isEmpty()) {
             throw new SwarmException(ErrorCode.NOT_FOUND, step + " has changed nothing, or has not completed" + advice);
         }
-        if (chosen.size() > 1 && chosen.stream().anyMatch(archive -> archive.stepOption().startsWith(StepKey.CANDIDATE))) {
+        if (chosen.size() > 1
+                && chosen.stream().anyMatch(archive -> archive.stepOption().startsWith(StepKey.CANDIDATE))) {
             throw new SwarmException(ErrorCode.INVALID, "no candidate was chosen" + advice);
         }
         var merge = new StepMerge("swarm task diff " + task.name());
@@ -100,9 +101,11 @@ public final class TaskChanges implements Closeable {
     /** Reads the changes of a step that may have changed nothing. */
     public Changes readIfAny(NamedTask task, String step) throws IOException, InterruptedException {
         return StepKey.makesPatch(step)
-                || memory.archives(task.uid(), true, false).stream().anyMatch(archive -> archive.stepOption().equals(step))
-                        ? read(task, step)
-                        : new Changes();
+                || memory.archives(task.uid(), true, false)
+                        .stream()
+                        .anyMatch(archive -> archive.stepOption().equals(step))
+                                ? read(task, step)
+                                : new Changes();
     }
 
     /** Empty: no candidate has won. The status of release 0.2.0 lacks the field, but only the winner's changes were kept then. */

@@ -52,7 +52,8 @@ public final class VerdictLines {
 
     /** The counts of findings before and with an unfinished patch. */
     public static String findingsLeft(JsonNode unfinished) {
-        return Phrases.printable("The check had " + Phrases.counted(unfinished.path("findingsBefore").asInt(), "finding")
+        return Phrases.printable("The check had "
+                + Phrases.counted(unfinished.path("findingsBefore").asInt(), "finding")
                 + " before, and still fails with " + unfinished.path("findings").asInt() + " after the patch of "
                 + unfinished.path("candidate").asText() + "."
                 + (unfinished.has("doubt")

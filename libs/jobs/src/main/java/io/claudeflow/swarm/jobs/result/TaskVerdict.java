@@ -35,7 +35,8 @@ record TaskVerdict(KubeApi api, String selection) {
             var vote = state.task().path("vote");
             var winner = latest.winner().isEmpty() ? ended.status().winner() : latest.winner();
             if (!winner.isEmpty()) {
-                lines.addAll(VerdictLines.ofWinner(Candidate.title(winner, state.task()), vote, state.task().path("proof")));
+                lines.addAll(
+                        VerdictLines.ofWinner(Candidate.title(winner, state.task()), vote, state.task().path("proof")));
             } else {
                 lines.addAll(VerdictLines.lastAnswer(Candidate.all(state), ended.status().message()));
                 lines.addAll(VerdictLines.ofUnfinished(vote.path("unfinished")));

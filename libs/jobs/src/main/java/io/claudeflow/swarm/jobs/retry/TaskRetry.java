@@ -72,7 +72,9 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
             Templates.refuse(task);
         }
         var growing = task.json().at("/spec/consensus/growingBudget");
-        Usage.require(!growing.isNumber() || Stream.of("cost", "tokens").noneMatch(limit -> budget.path(limit).asDouble() == growing.asDouble()),
+        Usage.require(
+                !growing.isNumber() || Stream.of("cost", "tokens")
+                        .noneMatch(limit -> budget.path(limit).asDouble() == growing.asDouble()),
                 growing + " is the job's default budget, which grows with its parts; for a fixed limit, name another amount");
         var ended = awaitCancellation(api, task);
         Usage.require(TaskEnd.of(ended).isPresent(), "swarmtask/" + task.name()

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record CandidateRequest(@Nullable Integer candidates, @Nullable String check, boolean inTurn,
         boolean noPatchReview, boolean noBaseline, boolean requireProof, @Nullable Integer repairs,
-        @Nullable Integer parts, List<String> protect, boolean stopIfPassing, boolean stopIfMissing, boolean swarmChoosesCount) {
+        @Nullable Integer parts, List<String> protect, boolean stopIfPassing, boolean stopIfMissing,
+        boolean swarmChoosesCount) {
     private static final int MAX_PARTS = 64;
 
     public CandidateRequest {

@@ -49,7 +49,10 @@ public record DivisionPlan(List<Part> parts) {
         }
         var parts = new ArrayList<Part>();
         for (int owner : named) {
-            var own = IntStream.range(0, owners.length).filter(at -> owners[at] == owner).mapToObj(groups::get).toList();
+            var own = IntStream.range(0, owners.length)
+                    .filter(at -> owners[at] == owner)
+                    .mapToObj(groups::get)
+                    .toList();
             parts.add(new Part(StepKey.PART + parts.size(), own.stream().map(Findings.Group::pattern).toList(),
                     ShortText.of(Objects.toString(proposals.get(owner).instruction(), ""), MAX_INSTRUCTION_CHARS),
                     own.stream().mapToInt(Findings.Group::count).sum()));

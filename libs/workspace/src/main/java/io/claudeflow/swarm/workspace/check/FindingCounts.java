@@ -21,7 +21,8 @@ public final class FindingCounts {
     private static final Pattern TEST_NAME = Pattern.compile("::[^\\s\\[]++(?:\\[.*?](?= |$))?");
     private static final Pattern INDENTED_POSITION = Pattern.compile("\\s++(?:[Ll]ine )?\\d++:\\d*+:?\\s");
     private static final Pattern FAILURE = Pattern
-            .compile("(?i)(?<![\\w./-])(?:fail(?:ed|ure)?|error|warn(?:ing)?|would|not ok)(?![\\w/-])|[✗✕×✖]|^\\s*: \\S");
+            .compile(
+                    "(?i)(?<![\\w./-])(?:fail(?:ed|ure)?|error|warn(?:ing)?|would|not ok)(?![\\w/-])|[✗✕×✖]|^\\s*: \\S");
     private static final Pattern SUCCESS = Pattern.compile(
             "^\\W*+(?:PASS|PASSED|SKIPPED|XFAIL|XPASS|ok)\\b|^\\s*+[✓✔√]|^\\s*+: (?:(?i:ok|passed)|\\d+ warnings?)$");
     /** A note belongs to the finding before it, and Python's warnings do not make a check fail. */

@@ -15,7 +15,8 @@ final class FindingMessages {
     /** The room for the last line, which says how many messages are left out. */
     private static final int NOTE_BYTES = 60;
     private static final Pattern NUMBERS_AND_SPACES = Pattern.compile("(?:\\b\\d++\\b|\\s)++");
-    private static final Pattern NAMES = Pattern.compile("\"[^\"]*+\"|(?<!\\w)'[^']*+'|`[^`]*+`|\\b[^\\W_]*+[._]\\w[\\w.]*+");
+    private static final Pattern NAMES = Pattern
+            .compile("\"[^\"]*+\"|(?<!\\w)'[^']*+'|`[^`]*+`|\\b[^\\W_]*+[._]\\w[\\w.]*+");
 
     private final Map<String, Message> messages = new LinkedHashMap<>();
 
@@ -40,7 +41,8 @@ final class FindingMessages {
         var lines = lines(messages.values());
         if (lines.stream().mapToLong(FindingMessages::bytes).sum() > maxBytes - NOTE_BYTES) {
             var kinds = new LinkedHashMap<String, Message>();
-            messages.forEach((text, message) -> kinds.merge(NAMES.matcher(text).replaceAll(""), message, Message::plus));
+            messages.forEach(
+                    (text, message) -> kinds.merge(NAMES.matcher(text).replaceAll(""), message, Message::plus));
             lines = lines(kinds.values());
         }
         var summary = new StringBuilder();

@@ -175,7 +175,8 @@ public record Conflicts(String operation, List<Conflict> files) {
     public List<String> notesForModel() {
         var notes = new ArrayList<String>();
         if (!files.isEmpty()) {
-            notes.add("A git " + operation + " has stopped in the user's files. The check fails while a conflict is left,"
+            notes.add("A git " + operation
+                    + " has stopped in the user's files. The check fails while a conflict is left,"
                     + " even if the check's command passes. Keep the intent of both sides. $TMPDIR/" + FOR_MODEL
                     + "files.txt lists all files with conflicts, and base/, ours/ and theirs/ beside that list have their versions under the same paths. "
                     + (operation.equals("rebase")

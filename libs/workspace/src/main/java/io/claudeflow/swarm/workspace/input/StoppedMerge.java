@@ -128,7 +128,8 @@ public final class StoppedMerge {
             var versions = new HashMap<Integer, FileVersion>();
             stagesOf(path).forEach((stage, blob) -> {
                 var content = Objects.requireNonNull(contents.get(blob.id()));
-                versions.put(stage, new FileVersion(FileVersion.Mode.of(blob.mode()), content.size(), content.content()));
+                versions.put(stage,
+                        new FileVersion(FileVersion.Mode.of(blob.mode()), content.size(), content.content()));
             });
             var conflict = new Conflict(path, versions.get(BASE), versions.get(OURS), versions.get(THEIRS), false);
             var file = FileVersion.of(repository.folder().resolve(path));

@@ -42,11 +42,12 @@ class FindingCountsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tests/test_a.py ..F..    [ 50%]", "tests/test_a.py::test_total[an error here] PASSED [ 1%]",
-            "PASS index.js", " ✓ index.js (3 tests)", "src/error.py    12   3   75%", "error: the build has failed",
-            "    at run (./node_modules/other/index.js:3:9)", "src/a.py:3: note: See the manual",
-            "  ./src/a.py:3: DeprecationWarning: old", "tests/test_a.py: 12 warnings", "SKIPPED [1] src/a.py:3: slow",
-            "> eslint index.js --max-warnings 0", "other/a.py:3: error: not an input"})
+    @ValueSource(strings = {"tests/test_a.py ..F..    [ 50%]",
+        "tests/test_a.py::test_total[an error here] PASSED [ 1%]",
+        "PASS index.js", " ✓ index.js (3 tests)", "src/error.py    12   3   75%", "error: the build has failed",
+        "    at run (./node_modules/other/index.js:3:9)", "src/a.py:3: note: See the manual",
+        "  ./src/a.py:3: DeprecationWarning: old", "tests/test_a.py: 12 warnings", "SKIPPED [1] src/a.py:3: slow",
+        "> eslint index.js --max-warnings 0", "other/a.py:3: error: not an input"})
     void aLineThatOnlyNamesAFileIsNoFinding(String line) {
         assertEquals(0, of(line).count());
     }
@@ -103,7 +104,8 @@ class FindingCountsTest {
         for (var file : findings.byFile().keySet()) {
             assertEquals(1, groups.keySet()
                     .stream()
-                    .filter(group -> group.equals(file) || group.endsWith("*") && file.startsWith(group.replace("*", "")))
+                    .filter(group -> group.equals(file)
+                            || group.endsWith("*") && file.startsWith(group.replace("*", "")))
                     .count(), file);
         }
         assertEquals("10000 × p0/m0/__init__.py:0: error: Name \"n0\" is not defined", findings.messages(8_192));

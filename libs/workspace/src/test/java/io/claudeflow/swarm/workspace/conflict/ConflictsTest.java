@@ -117,7 +117,8 @@ class ConflictsTest {
     void mixingTheLinesOrTheWordsOfTheSidesIsNotThePatchsOwnWork() throws IOException {
         var lines = new Merge(TESTS, HEAD, "    assert a(1)\n    assert b(1)\n", "    assert a(2)\n    assert b(1)\n",
                 "    assert a(1)\n");
-        var words = new Merge(TESTS, HEAD, "    assert f(1) == 1\n", "    assert g(1) == 1\n", "    assert f(1) == 2\n");
+        var words = new Merge(TESTS, HEAD, "    assert f(1) == 1\n", "    assert g(1) == 1\n",
+                "    assert f(1) == 2\n");
 
         assertEquals(Set.of(), lines.ownWork("    assert a(2)\n").paths());
         assertEquals(Set.of(), words.ownWork("    assert g(1) == 2\n").paths());

@@ -73,7 +73,9 @@ class StoppedMergeTest {
     @Test
     void conflictsWithoutMarkersAreUndecidedUntilTheUserTouchesTheirFiles() throws IOException, InterruptedException {
         var write = "for f in binary chosen; do printf '\\0%1$s' > $f; done; echo %1$s > lock; ln -sf %1$s link";
-        repository(write.formatted("a") + "; echo 'lock -merge' > .gitattributes; echo 1 | tee deleted > gone; seq 9 > old",
+        repository(
+                write.formatted("a")
+                        + "; echo 'lock -merge' > .gitattributes; echo 1 | tee deleted > gone; seq 9 > old",
                 write.formatted("b") + "; echo 2 | tee deleted > gone; mv old mine",
                 write.formatted("c") + "; rm deleted gone; mv old yours",
                 "! git merge topic; git checkout --theirs chosen; rm gone");

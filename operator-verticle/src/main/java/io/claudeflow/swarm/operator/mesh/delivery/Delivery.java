@@ -332,7 +332,8 @@ final class Delivery {
             if (e.code().blame() != ErrorCode.Blame.USER) {
                 throw e;
             }
-            return new HivemindReply.Evidence("The swarm no longer has the output of the check.", "", "", "", "", false);
+            return new HivemindReply.Evidence("The swarm no longer has the output of the check.", "", "", "", "",
+                    false);
         }
     }
 

@@ -56,7 +56,8 @@ class DescriptionTest {
                 describe(CHECKED + ", pullRequest: {issue: 3}",
                         "result: Fixed., decision: {winner: candidate/1}, warnings: [It was cut.], " + USAGE + ", "
                                 + PROVEN,
-                        new HivemindReply.Evidence("7 passed", "8 passed", "it passed the check", "1 failed", "", false)));
+                        new HivemindReply.Evidence("7 passed", "8 passed", "it passed the check", "1 failed", "",
+                                false)));
     }
 
     @Test
