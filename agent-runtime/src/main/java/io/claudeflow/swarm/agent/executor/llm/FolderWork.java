@@ -6,6 +6,7 @@ import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.workspace.ProtectedFileException;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
+import io.claudeflow.swarm.mesh.agent.PatchReview;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 record FolderWork(ConversationLoop loop, ConversationFolder folder, LlmWork work, SecretMask mask, RunOutput output,
         Consumer<Entry> added) {
-    private static final String UNFINISHED = "The model has given no answer, because the budget has ended its work.";
-
     /** @param beforeTest the entries to whose answer the step returns, because it withdraws a test; null: the model works */
     ConversationLoop.End run(@Nullable List<Entry> beforeTest) throws IOException {
         while (true) {
@@ -68,6 +67,6 @@ record FolderWork(ConversationLoop loop, ConversationFolder folder, LlmWork work
         }
         folder.store();
         output.warn("its work has ended early: " + failure.getMessage());
-        return new ConversationLoop.Answered(UNFINISHED);
+        return new ConversationLoop.Answered(PatchReview.UNFINISHED);
     }
 }

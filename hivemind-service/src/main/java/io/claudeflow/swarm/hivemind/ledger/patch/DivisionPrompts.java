@@ -115,7 +115,6 @@ final class DivisionPrompts {
         return spec.toBuilder()
                 .script(spec.script().stripTrailing() + PART.formatted(parts.size()))
                 .parameters(data)
-                .llm(spec.llm().withAnswer(null))
                 .build();
     }
 }

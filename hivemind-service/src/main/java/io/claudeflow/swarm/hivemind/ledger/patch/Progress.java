@@ -86,7 +86,7 @@ public final class Progress {
 
     private static Standing standing(Task task, int candidates) {
         var standing = new Standing(null, baselineCount(task));
-        for (int number = 0; number < Math.min(candidates, task.candidates().size()); number++) {
+        for (int number = 0; number < Math.min(candidates, StepModels.candidates(task)); number++) {
             var candidate = VoteSteps.current(task, StepKey.CANDIDATE + number);
             var attempt = candidate == null ? null : attempt(task, candidate).orElse(null);
             if (attempt != null) {

@@ -121,7 +121,7 @@ final class Turns {
     boolean isUnfinished() {
         return winner().map(proofs.verdicts()::get)
                 .filter(best -> best.isDisputed() || best.rank().compareTo(PatchRank.UNPROVEN) > 0)
-                .isPresent() && !begun(task).getLast().hasCompleted();
+                .isPresent() && VoteSteps.wasCutOff(task, begun(task).getLast());
     }
 
     /** The entry of the task's history with which that candidate begins. */

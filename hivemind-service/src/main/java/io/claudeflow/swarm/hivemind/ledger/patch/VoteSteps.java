@@ -4,7 +4,9 @@ import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.step.StepTrait;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
+import io.claudeflow.swarm.mesh.agent.PatchReview;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
+import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.List;
 import java.util.Objects;
@@ -49,7 +51,20 @@ public final class VoteSteps {
     /** Whether a candidate's present patch has passed the check. In a task without a check, a candidate passes by completing. */
     static boolean hasPassed(Task task, Step candidate) {
         var last = task.spec().checked() ? check(task, candidate) : candidate;
-        return last != null && last.hasCompleted();
+        return last != null && last.hasCompleted() && !hasOnlyFilesOfOthers(task, candidate);
+    }
+
+    /** Such a candidate reports no patch, so nothing would review the changes that were handed on to it. Its check can pass only by chance. */
+    private static boolean hasOnlyFilesOfOthers(Task task, Step candidate) {
+        var output = candidate.finalOutput();
+        return output != null && output.patchBytes() == 0 && output.pieces(DataPiece.Kind.CHANGES).findAny().isPresent()
+                && task.spec().workspace().continues() == null && Progress.handsFilesOn(task);
+    }
+
+    /** Whether a candidate's work has ended before its model has answered. */
+    static boolean wasCutOff(Task task, Step candidate) {
+        return !candidate.hasCompleted()
+                || candidate.resultOrEmpty().equals(PatchReview.UNFINISHED) && !hasPassed(task, candidate);
     }
 
     static List<Step> passed(Task task) {

@@ -183,7 +183,8 @@ public record VoteSummary(List<Candidate> candidates, @Nullable String winner, @
         }
         if (PatchSettings.takesTurns(task) && new Turns(task).isUnfinished()) {
             var last = Turns.begun(task).getLast();
-            return passes(task) + ", but no patch counts, and " + last.path() + " could not finish: " + last.failure();
+            return passes(task) + ", but no patch counts, and " + last.path() + " could not finish: "
+                    + (last.hasCompleted() ? "the budget has ended its work" : last.failure());
         }
         var unproven = new Proofs(task).verdicts()
                 .entrySet()

@@ -129,6 +129,13 @@ final class Reruns {
             // With a new budget, a conversation that was told to finish continues. One that finished by itself repeats its answer without a model call.
             boolean keepsPatches = spec.votesOnPatches() && spec.checked() && hasSameRequest && rerun.budget() == null;
             boolean keepsDivision = hasSameRequest && !rerun.all();
+            // A candidate's files have the old merge. So either the parts stay as they have ended, or the candidates begin again.
+            boolean isBuiltUpon = Division.isDivided(task) && task.candidates()
+                    .stream()
+                    .anyMatch(step -> !Division.isMerge(task, step.path()) && step.hasCompleted()
+                            && !VoteSteps.hasGivenUp(task, step));
+            boolean mergeMayChange = Division.isDivided(task) && !(keepsDivision && isBuiltUpon) && (!keepsPatches
+                    || task.steps().stream().anyMatch(step -> step.path().startsWith(StepKey.PART) && !isKept.test(step)));
             // The same answers would lead to the same vote.
             boolean needsNewAnswers = !spec.votesOnPatches() && spec.equals(task.spec())
                     && task.candidates().stream().allMatch(Step::hasCompleted);
@@ -137,15 +144,14 @@ final class Reruns {
                     .skip(1)
                     .map(step -> step.with(step.work().with(List.of())))
                     .map(step -> {
-                        if (StepKey.isOfDivision(step.path())) {
-                            return !keepsDivision
-                                    ? step.reset(false).ended(NOT_RUN)
-                                    : isKept.test(step) && (keepsPatches || step.path().equals(StepKey.COORDINATOR))
+                        if (StepKey.isOfDivision(step.path()) && keepsDivision) {
+                            return isBuiltUpon || isKept.test(step)
+                                    && (keepsPatches || step.path().equals(StepKey.COORDINATOR))
                                             ? step
                                             : reset.apply(step).ended(NOT_RUN);
                         }
                         if (!step.path().startsWith(StepKey.CANDIDATE) || needsNewAnswers
-                                || Division.isMerge(task, step.path())) {
+                                || Division.isMerge(task, step.path()) || mergeMayChange) {
                             return step.reset(false).ended(NOT_RUN);
                         }
                         return keepsPatches && isKept.test(step) && !VoteSteps.hasGivenUp(task, step)

@@ -12,6 +12,8 @@ import io.claudeflow.swarm.hivemind.ledger.patch.ReviewPrompt;
 import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
+import io.claudeflow.swarm.mesh.agent.PatchReview;
+import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
@@ -135,6 +137,48 @@ class DivisionTest {
         vote.wideBaseline(6).coordinator(THREE_PARTS);
 
         assertEquals(new TaskBudget(7L, null, BigDecimal.valueOf(expected)), GrowingBudget.of(vote.task()).budget());
+    }
+
+    @Test
+    void aRetryDoesNotRepeatAFailedPartWhoseWorkACandidateHasTakenOver() {
+        var vote = divided();
+        vote.part(0, "");
+        vote.part(1, "");
+        vote.fail("part/2", LedgerCommand.Ending.NO_ANSWER, "refused");
+        vote.merge(10);
+        vote.check(0, false, NOTHING);
+        vote.round(1, 20, true);
+        vote.cancel();
+
+        vote.retry(Map.of());
+        vote.wideBaseline(6);
+
+        assertEquals(List.of("candidate/0"), vote.open());
+    }
+
+    @Test
+    void aDistrustedPatchDoesNotWinWhileTheBudgetHasStoppedTheLastTurn() {
+        var vote = inTurn(Map.of("parts", "1", "repairs", "0")).wideBaseline(6);
+        vote.round(0, 10, "", new StepOutput.Tests(TestFinding.NO_TESTS, List.of(), "silences mypy", "", "", "", ""),
+                true, NOTHING);
+
+        vote.answer(1, PatchReview.UNFINISHED, 20, true);
+        vote.check(1, false, NOTHING);
+
+        assertEquals(TaskPhase.FAILED, vote.task().phase());
+    }
+
+    @Test
+    void aCandidateThatAddsNothingToTheMergeDoesNotWinByAFlakyCheck() {
+        var vote = merged();
+        vote.check(0, false, NOTHING);
+
+        for (int candidate : List.of(1, 2)) {
+            vote.answer(candidate, "All is well.", 15, false);
+            vote.check(candidate, true, NOTHING);
+        }
+
+        assertEquals(TaskPhase.FAILED, vote.task().phase());
     }
 
     @Test

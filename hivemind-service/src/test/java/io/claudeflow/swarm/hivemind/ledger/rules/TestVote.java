@@ -151,6 +151,17 @@ final class TestVote {
                 plain.patch(), plain.patchBytes(), "", false, plain.tests(), null, false, findings, leftOut);
     }
 
+    /** Ends a candidate, but not its check. Unless it has edited a file, its stored changes are those that it has begun with. */
+    void answer(int candidate, String result, int bytes, boolean hasEdited) {
+        var key = start(StepKey.CANDIDATE + candidate);
+        var edited = output(key, bytes, "", found(TestFinding.NO_TESTS));
+        ledger.apply(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, result, false, 1, "",
+                "", hasEdited
+                        ? edited
+                        : Fixtures.stepOutput(key.attempt(), 0, edited.pieces(), List.of(), "", "", List.of(), List.of(),
+                                "", 0, "", false, StepOutput.Tests.UNKNOWN)));
+    }
+
     void cancel() {
         ledger.apply(new LedgerCommand.Cancel("t", "Ctrl-C"));
     }

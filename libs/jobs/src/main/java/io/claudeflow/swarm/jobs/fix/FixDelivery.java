@@ -225,7 +225,7 @@ public record FixDelivery(Caller caller, boolean apply, Recipient recipient) {
     private void sayMergeCommands(FixOutcome outcome, List<String> written) throws IOException, InterruptedException {
         var folder = outcome.ended().folder();
         if (folder != null) {
-            MergeCommands.say(folder, written, caller.listener());
+            MergeCommands.say(folder, written, true, caller.listener());
         }
     }
 }

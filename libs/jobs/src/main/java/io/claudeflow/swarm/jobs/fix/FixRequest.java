@@ -33,7 +33,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
     /** In dollars. This amount is the default of mini-swe-agent too. */
     private static final BigDecimal DEFAULT_COST = BigDecimal.valueOf(3);
     private static final String DEFAULT_PROMPT = "Make the failing check pass\n\nFind the cause, and fix it. Do not skip or remove tests, and change what a test expects only if that is wrong.";
-    private static final String MERGE_PROMPT = "Finish the %s that has stopped\n\nResolve each conflict so that the changes of both sides are kept, as far as they fit together, and make the check pass. What one side has removed or replaced may go.";
+    private static final String MERGE_PROMPT = "Finish the %s that has stopped\n\nResolve each conflict so that the changes of both sides are kept, as far as they fit together, and make the check pass. What one side has removed or replaced may go. Do not skip or remove any other test.";
 
     public FixRequest {
         protect = List.copyOf(protect);
@@ -129,10 +129,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
     }
 
     private String defaultPrompt(Caller caller) throws InterruptedException {
-        return repository != null
-                ? DEFAULT_PROMPT
-                : StoppedMerge.in(caller.directory())
-                        .map(merge -> MERGE_PROMPT.formatted(merge.name()))
-                        .orElse(DEFAULT_PROMPT);
+        var merge = repository == null ? StoppedMerge.in(caller.directory()).orElse(null) : null;
+        return merge != null && merge.hasConflicts(_ -> true) ? MERGE_PROMPT.formatted(merge.name()) : DEFAULT_PROMPT;
     }
 }

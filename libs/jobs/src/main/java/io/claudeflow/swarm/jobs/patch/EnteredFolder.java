@@ -21,7 +21,8 @@ public record EnteredFolder(Path top, String quoted, String reason) {
         var here = new UserRepository(caller.directory());
         var top = here.topIfIgnored(caller.home());
         var reason = "git ignores this folder";
-        if (top.isEmpty() && StoppedMerge.in(caller.directory()).filter(StoppedMerge::reachesOutside).isPresent()) {
+        var merge = top.isEmpty() ? StoppedMerge.in(caller.directory()).orElse(null) : null;
+        if (merge != null && merge.reachesOutside()) {
             top = here.top().filter(found -> !caller.home().startsWith(found));
             reason = "there are conflicts outside this folder";
         }

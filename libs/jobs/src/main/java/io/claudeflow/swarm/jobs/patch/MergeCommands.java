@@ -23,20 +23,21 @@ public final class MergeCommands {
      * Says nothing unless a merge has stopped in that folder. Call it when the folder's files have passed the check.
      *
      * @param written the paths of the patch that the folder has got
+     * @param wholeFolder whether the task is known to have got the whole folder. Otherwise its check may have seen only the files of its patch
      */
-    public static void say(Path folder, Collection<String> written, Listener listener)
+    public static void say(Path folder, Collection<String> written, boolean wholeFolder, Listener listener)
             throws IOException, InterruptedException {
         var merge = StoppedMerge.in(folder).orElse(null);
         if (merge == null) {
             return;
         }
         // The check has failed while a conflict among its files was undecided, but it has not seen any other file.
-        var checked = new InputFiles(folder, List.of(Path.of("."))).files();
+        var checked = wholeFolder ? new InputFiles(folder, List.of(Path.of("."))).files().keySet() : written;
         var open = new TreeSet<>(merge.submodules());
         merge.conflicts(_ -> true)
                 .files()
                 .stream()
-                .filter(file -> !file.undecided() || !checked.containsKey(file.path()))
+                .filter(file -> !file.undecided() || !checked.contains(file.path()))
                 .map(Conflict::path)
                 .forEach(open::add);
         var tracked = new UserRepository(folder).tracked();

@@ -72,7 +72,7 @@ public final class TaskChanges implements Closeable {
                 // Once the ledger has dropped the task, the list also has the parts, which count only through their merge.
                 : ArtifactDownload.archives(memory, task, DataPiece.Kind.CHANGES)
                         .stream()
-                        .filter(archive -> !archive.stepOption().startsWith(StepKey.PART))
+                        .filter(archive -> !archive.producer().startsWith(StoredArchive.step(StepKey.PART)))
                         .toList();
         var chosen = all.stream()
                 .filter(archive -> step == null || (archive.stepOption() + "/").startsWith(step + "/"))

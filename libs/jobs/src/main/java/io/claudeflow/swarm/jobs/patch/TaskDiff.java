@@ -65,7 +65,7 @@ public record TaskDiff(Caller caller, KubeApi api, NamedTask task, String name, 
             if (apply) {
                 new WorkingTree(caller.directory()).applyAndSay(patch, caller.listener());
                 if (step == null && !task.winner().isEmpty()) {
-                    MergeCommands.say(caller.directory(), patch.paths(), caller.listener());
+                    MergeCommands.say(caller.directory(), patch.paths(), false, caller.listener());
                 }
             } else {
                 write(patch, fromRepository, out);

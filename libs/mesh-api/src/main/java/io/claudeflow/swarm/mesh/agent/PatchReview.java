@@ -5,6 +5,8 @@ package io.claudeflow.swarm.mesh.agent;
  * agent fetches a longer patch from the shared memory, reviews it in pieces, and combines the verdicts into the step's result.
  */
 public final class PatchReview {
+    /** The result of a step whose edits are checked although the budget has stopped its model. The ledger stores this text, so it must not change. */
+    public static final String UNFINISHED = "The model has given no answer, because the budget has ended its work.";
     /** The parameter of the review's step that has the patch. */
     public static final String PATCH = "patch";
     /** The parameter that says what the patch removes, skips or turns off. It is missing if the patch does none of that. */

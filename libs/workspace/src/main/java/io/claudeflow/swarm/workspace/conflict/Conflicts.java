@@ -137,10 +137,11 @@ public record Conflicts(String operation, List<Conflict> files) {
             if (before == null) {
                 continue;
             }
-            if (FileVersion.same(after, file.ours()) || FileVersion.same(after, file.theirs())) {
-                own.put(file.path(), after, after);
-            } else if (after != null && !file.markers(before).isEmpty()) {
+            if (after != null && !file.markers(before).isEmpty()) {
+                // Even one side's whole file may lack what git has merged from the other side without a conflict.
                 own.put(file.path(), Resolution.closest(file, before, after), after);
+            } else if (FileVersion.same(after, file.ours()) || FileVersion.same(after, file.theirs())) {
+                own.put(file.path(), after, after);
             }
         }
         return own;

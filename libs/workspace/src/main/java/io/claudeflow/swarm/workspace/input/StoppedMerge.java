@@ -96,9 +96,18 @@ public final class StoppedMerge {
         return unmerged;
     }
 
-    /** Whether one of those paths is outside the folder. */
-    public boolean reachesOutside() {
-        return unmerged.stream().anyMatch(path -> path.startsWith("../"));
+    /** Whether a conflict is left outside the folder. */
+    public boolean reachesOutside() throws InterruptedException {
+        return hasConflicts(path -> path.startsWith("../"));
+    }
+
+    /** Whether the user has not resolved one of these files yet. A file that cannot be read counts as unresolved. */
+    public boolean hasConflicts(Predicate<String> wanted) throws InterruptedException {
+        try {
+            return !conflicts(wanted).files().isEmpty();
+        } catch (IOException e) {
+            return true;
+        }
     }
 
     /** The unmerged submodules, for which only the user can choose a commit. */
@@ -154,10 +163,10 @@ public final class StoppedMerge {
                 || !Marker.hasLines(conflict.theirs());
     }
 
-    /** The files that {@code .gitattributes} declares binary, as many projects do with their lock files. */
+    /** The files that {@code .gitattributes} declares binary, as many projects do with their lock files, or gives a driver that may write no markers. */
     private Collection<String> notMergedByLines(List<String> paths) throws InterruptedException {
         var drivers = repository.attribute("merge", paths);
-        drivers.values().retainAll(List.of("unset", "binary"));
+        drivers.values().removeAll(List.of("unspecified", "set", "text", "union"));
         return drivers.keySet();
     }
 
