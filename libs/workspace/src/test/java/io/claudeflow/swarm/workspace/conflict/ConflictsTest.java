@@ -114,6 +114,16 @@ class ConflictsTest {
     }
 
     @Test
+    void oneSidesWholeFileLosesWhatGitHasMergedFromTheOtherSide() throws IOException {
+        var merge = new Merge(TESTS, HEAD, "", "    assert a()\n", "    assert b()\n");
+        var ours = merge.conflicts().files().getFirst().ours();
+
+        var own = merge.conflicts().ownWork(patch(TESTS, merge.conflicted(), ours));
+
+        assertEquals(HEAD + merge.ours() + Merge.TAIL, ChangedTests.text(own.before().get(TESTS)));
+    }
+
+    @Test
     void mixingTheLinesOrTheWordsOfTheSidesIsNotThePatchsOwnWork() throws IOException {
         var lines = new Merge(TESTS, HEAD, "    assert a(1)\n    assert b(1)\n", "    assert a(2)\n    assert b(1)\n",
                 "    assert a(1)\n");
