@@ -75,7 +75,8 @@ public final class Division {
      * because the merge has no model that could give the answer. */
     private static boolean needsCoordinator(Task task) {
         return PatchSettings.takesTurns(task) && task.spec().usesLlm() && PatchSettings.mostParts(task) > 1
-                && task.spec().llm().answer() == null && task.spec().workspace().continues() == null && VoteSteps.hasBaselineFailed(task)
+                && task.spec().llm().answer() == null && task.spec().workspace().continues() == null
+                && VoteSteps.hasBaselineFailed(task)
                 && task.candidates().stream().noneMatch(step -> step.hasCompleted() || step.checkpoint() != null)
                 && findings(task).filter(found -> found.files() >= MIN_FILES && found.count() >= MIN_FINDINGS)
                         .isPresent();

@@ -135,7 +135,9 @@ final class Reruns {
                     .anyMatch(step -> !Division.isMerge(task, step.path()) && step.hasCompleted()
                             && !VoteSteps.hasGivenUp(task, step));
             boolean mergeMayChange = Division.isDivided(task) && !(keepsDivision && isBuiltUpon) && (!keepsPatches
-                    || task.steps().stream().anyMatch(step -> step.path().startsWith(StepKey.PART) && !isKept.test(step)));
+                    || task.steps()
+                            .stream()
+                            .anyMatch(step -> step.path().startsWith(StepKey.PART) && !isKept.test(step)));
             // The same answers would lead to the same vote.
             boolean needsNewAnswers = !spec.votesOnPatches() && spec.equals(task.spec())
                     && task.candidates().stream().allMatch(Step::hasCompleted);

@@ -158,7 +158,8 @@ final class TestVote {
         ledger.apply(new LedgerCommand.StepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, result, false, 1, "",
                 "", hasEdited
                         ? edited
-                        : Fixtures.stepOutput(key.attempt(), 0, edited.pieces(), List.of(), "", "", List.of(), List.of(),
+                        : Fixtures.stepOutput(key.attempt(), 0, edited.pieces(), List.of(), "", "", List.of(),
+                                List.of(),
                                 "", 0, "", false, StepOutput.Tests.UNKNOWN)));
     }
 
