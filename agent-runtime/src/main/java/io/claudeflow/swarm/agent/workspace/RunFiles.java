@@ -72,7 +72,7 @@ public final class RunFiles implements AutoCloseable {
         isConversation = assign.hasLlm();
         secrets = new StepSecrets(key.taskUid(), isConversation || StepKey.isOfVote(key.path()), output);
         items = new ItemRun(assign, sources, memory, output);
-        turn = new TurnFiles(key.taskUid(), assign.getLlm(), memory, sources);
+        turn = new TurnFiles(key, assign.getLlm(), memory, sources);
         artifactPaths = assign.getArtifactsList();
         artifacts = new RunArtifacts(memory, key, assign.getArtifactsList(), earlierSubtasks, output);
         reports = PatchReports.of(assign, output, turn);

@@ -32,7 +32,7 @@ public record StepChanges(String taskUid, ArchiveClient memory, InputSources sou
 
     private static StoredArchive find(List<StoredArchive> archives, String path) throws IOException {
         return archives.stream()
-                .filter(one -> one.producer().equals(StoredArchive.step(path)))
+                .filter(one -> one.stepOption().equals(path))
                 .findFirst()
                 .orElseThrow(() -> new IOException("the changes of " + path + " are not in the shared memory"));
     }

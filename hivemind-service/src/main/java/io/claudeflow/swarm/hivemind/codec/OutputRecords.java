@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.hivemind.codec;
 
+import io.claudeflow.swarm.hivemind.codec.v1.BestRoundRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.OutputRecord;
+import io.claudeflow.swarm.hivemind.ledger.step.BestRound;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
@@ -94,5 +96,23 @@ final class OutputRecords {
     private static StepOutput.Sources read(OutputRecord.Sources record) {
         return new StepOutput.Sources(record.getStatus(), record.getJson(), record.getDigest(), record.getWarning(),
                 record.getLoss());
+    }
+
+    static BestRoundRecord write(BestRound best) {
+        return BestRoundRecord.newBuilder()
+                .setAttempt(best.changes().attempt())
+                .setDigest(best.changes().digest())
+                .setBytes(best.changes().bytes())
+                .setCheckAttempt(best.checkAttempt())
+                .setCheckResult(best.checkResult())
+                .setFindings(best.findings())
+                .setDoubt(best.doubt())
+                .build();
+    }
+
+    static BestRound read(String path, BestRoundRecord record) {
+        return new BestRound(
+                new DataPiece(DataPiece.Kind.CHANGES, path, record.getAttempt(), record.getDigest(), record.getBytes()),
+                record.getCheckAttempt(), record.getCheckResult(), record.getFindings(), record.getDoubt());
     }
 }

@@ -154,6 +154,10 @@ final class TaskRecords {
                     .setArbitrary(vote.arbitrary())
                     .setUsesGroups(vote.usesGroups());
         }
+        var best = step.work().bestRound();
+        if (best != null) {
+            record.setBestRound(OutputRecords.write(best));
+        }
         if (step.output() != null) {
             record.setOutput(OutputRecords.write(step.output()));
         }
@@ -200,7 +204,8 @@ final class TaskRecords {
                 record.hasProofVote()
                         ? new Step.ProofVote(record.getProofVote().getAbstainedJudges(),
                                 record.getProofVote().getArbitrary(), record.getProofVote().getUsesGroups())
-                        : null);
+                        : null,
+                record.hasBestRound() ? OutputRecords.read(record.getPath(), record.getBestRound()) : null);
         return new Step(record.getPath(), phase, count, record.getDeadline(),
                 record.hasAssignment() ? AgentRecords.read(record.getAssignment()) : null, progress, work,
                 record.hasStartedMillis() ? Instant.ofEpochMilli(record.getStartedMillis()) : null,

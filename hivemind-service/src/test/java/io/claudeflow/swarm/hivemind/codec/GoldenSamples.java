@@ -233,7 +233,7 @@ final class GoldenSamples {
         var saved = new Step.Checkpoint(2, Blob.of(new byte[]{9}), Instant.EPOCH);
         for (var phase : List.of(StepPhase.WAITING, StepPhase.BACKOFF, StepPhase.ASSIGNED, StepPhase.RUNNING,
                 StepPhase.CANCELLING, StepPhase.FINISHED)) {
-            tasks.add(open(ABOUT, birth, phase, 0, new Step.Work(saved, Step.NEVER, 0, List.of(), null), false,
+            tasks.add(open(ABOUT, birth, phase, 0, new Step.Work(saved, Step.NEVER, 0, List.of(), null, null), false,
                     new Task.TerminationRequest(Task.TerminationRequest.Kind.FORGET, "why")));
         }
         tasks.addAll(ended(birth));
@@ -248,17 +248,17 @@ final class GoldenSamples {
         var about = about("somebody", spec2(StepPlace.JOB));
         var saved = new Step.Checkpoint(2, Blob.of(new byte[]{9}), Instant.ofEpochMilli(77));
         for (var phase : EnumSet.allOf(StepPhase.class)) {
-            tasks.add(open(about, birth, phase, 2, new Step.Work(saved, 55, 44, List.of(), null), true, null));
+            tasks.add(open(about, birth, phase, 2, new Step.Work(saved, 55, 44, List.of(), null, null), true, null));
         }
         for (var kind : EnumSet.complementOf(EnumSet.of(Task.TerminationRequest.Kind.RESTORED))) {
-            tasks.add(open(about, birth, StepPhase.CANCELLING, 1, new Step.Work(null, Step.NEVER, 3, List.of(), null),
+            tasks.add(open(about, birth, StepPhase.CANCELLING, 1, new Step.Work(null, Step.NEVER, 3, List.of(), null, null),
                     false,
                     new Task.TerminationRequest(kind, "why")));
         }
         for (var kind : Step.End.Kind.values()) {
             var step = new Step("sub/b", StepPhase.FINISHED, new Step.Count(1, 1, 0, 0, false), Step.NEVER, ASSIGNMENT,
                     null,
-                    new Step.Work(null, Step.NEVER, 0, List.of(), null), Instant.ofEpochMilli(5), 0,
+                    new Step.Work(null, Step.NEVER, 0, List.of(), null, null), Instant.ofEpochMilli(5), 0,
                     new Step.End(kind, kind == Step.End.Kind.COMPLETED ? "42" : null, true, "said"), null, null);
             tasks.add(new Task(about, birth, 7, List.of(step), false, null, null, List.of()));
         }
@@ -289,7 +289,7 @@ final class GoldenSamples {
 
     private static List<Task> ended(Task.Birth birth) {
         var bare = new Step("", StepPhase.FINISHED, new Step.Count(0, 0, 0, 0, false), Step.NEVER, null, null,
-                new Step.Work(null, Step.NEVER, 0, List.of(), null), null, null, null, null, null);
+                new Step.Work(null, Step.NEVER, 0, List.of(), null, null), null, null, null, null, null);
         var tasks = new ArrayList<Task>();
         for (var phase : List.of(TaskPhase.COMPLETED, TaskPhase.FAILED, TaskPhase.CANCELLED)) {
             tasks.add(new Task(ABOUT, birth, 7, List.of(bare), false, null,

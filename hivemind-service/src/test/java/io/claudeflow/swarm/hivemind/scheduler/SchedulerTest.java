@@ -168,7 +168,7 @@ class SchedulerTest extends TestScheduler {
     private void add(String uid, TaskSpec spec, String path) {
         long age = order++;
         var step = new Step(path, StepPhase.WAITING, new Step.Count(0, 0, 0, 0, false), Step.NEVER, null, null,
-                new Step.Work(null, Step.NEVER, 0, List.of(), null), null, null, null, null, null);
+                new Step.Work(null, Step.NEVER, 0, List.of(), null, null), null, null, null, null, null);
         scheduler.add(new Task(new Task.About(uid, TaskOrigin.CLIENT, "ns", uid, "somebody", 1, spec, ""),
                 new Task.Birth(age, Instant.EPOCH, 0, Step.NEVER, null), age, List.of(step), false, null, null,
                 List.of()),

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A scheduler, with methods that add agents and steps. */
 abstract class TestScheduler {
     static final Step WAITING = new Step("", StepPhase.WAITING, new Step.Count(0, 0, 0, 0, false), Step.NEVER, null,
-            null, new Step.Work(null, Step.NEVER, 0, List.of(), null), null, null,
+            null, new Step.Work(null, Step.NEVER, 0, List.of(), null, null), null, null,
             null, null, null);
 
     final Scheduler scheduler = new Scheduler("demo");

@@ -335,10 +335,25 @@ public final class Artifacts {
                 .compose(known -> known.isPresent() && archive(new Listed(id, known.get())).attempt() < run.attempt()
                         ? entries.delete(id)
                         : Future.succeededFuture())
-                .compose(_ -> entries.list(PARTS + run.stepName() + "/"))
-                .compose(parts -> deleteParts(run.taskUid(),
-                        parts.stream().filter(part -> Integer.parseInt(segment(part, 3)) < run.attempt()).toList()))
+                .compose(_ -> keptRounds(run))
+                .compose(kept -> entries.list(PARTS + run.stepName() + "/")
+                        .map(parts -> parts.stream()
+                                .filter(part -> Run.of(part).attempt() < run.attempt() && !kept.contains(Run.of(part)))
+                                .toList()))
+                .compose(parts -> deleteParts(run.taskUid(), parts))
                 .mapEmpty();
+    }
+
+    /** A candidate's next round may be worse, so the changes of its best round stay for as long as the ledger records them. */
+    private Future<List<Run>> keptRounds(Run run) {
+        if (!run.step().startsWith(StoredArchive.CHANGES + StoredArchive.step(StepKey.CANDIDATE))) {
+            return Future.succeededFuture(List.of());
+        }
+        return tasks.artifacts(run.taskUid(), Set.of())
+                .map(found -> found.stream()
+                        .flatMap(record -> record.outvoted().stream())
+                        .map(archive -> Run.of(run.taskUid(), StoredArchive.of(archive.label(), archive.piece())))
+                        .toList());
     }
 
     /** Deletes parts, and gives their bytes back to the task. */

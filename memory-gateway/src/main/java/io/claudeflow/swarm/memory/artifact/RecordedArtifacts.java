@@ -27,7 +27,7 @@ public final class RecordedArtifacts {
      * The archives of a task. Lost ones are included, so that their readers fail. Without a record, the stored ones are listed.
      *
      * @param subtasks only those of these subtasks; empty: all
-     * @param outvoted also the changes of candidates that have lost
+     * @param outvoted also the changes of candidates that have lost, and of the best earlier rounds
      */
     public Future<List<StoredArchive>> list(String taskUid, Set<String> subtasks, boolean outvoted) {
         return tasks.artifacts(taskUid, subtasks).compose(found -> {

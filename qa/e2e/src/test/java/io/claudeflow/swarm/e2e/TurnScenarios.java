@@ -95,10 +95,7 @@ abstract class TurnScenarios {
 
     @Test
     void progressGoesFromTurnToTurnAndIsOfferedAsUnfinished() {
-        terminal.ok("""
-                seq -f 'WRONG number %g' 900 | sed '450s/.*/WRONG in the middle/' > notes.txt
-                echo said.txt >> .gitignore
-                """);
+        terminal.ok("seq -f 'WRONG number %g' 900 | sed '450s/.*/WRONG in the middle/' > notes.txt");
         turns("wc -l < $SWARM_CHECK_OUTPUT; sed -i '1,800s/WRONG/done/' notes.txt",
                 "wc -l < $SWARM_CHECK_OUTPUT; sed -i '801,890s/WRONG/done/' notes.txt");
 
@@ -109,13 +106,42 @@ abstract class TurnScenarios {
         assertTrue(served.get(0).prompt().contains("1 × notes.txt:450:WRONG in the middle"), served.get(0).prompt());
         assertEquals(List.of("900", "100"),
                 List.of(served.get(1).outputs().getLast().strip(), served.get(3).outputs().getLast().strip()));
-        assertTrue(terminal.file("said.txt").contains("had 900 findings before, and still fails with 10"));
+        terminal.ok("cat said.txt").says("left out: said.txt", "had 900 findings before, and still fails with 10");
         terminal.ok(
                 """
                         test $(grep -c WRONG notes.txt) = 900
                         swarm $(grep 'say yes with: .* --apply --yes$' said.txt | grep -o 'task diff [^ ]* --step candidate/1') --apply --yes
                         test $(grep -c WRONG notes.txt) = 10
                         """);
+    }
+
+    @Tag("thorough")
+    @Test
+    void theBestRoundOutlivesARepairThatIsWorseAndOneThatIsCutOff() {
+        terminal.ok("seq -f 'WRONG number %g' 130 > notes.txt");
+        files.provider.reviewer = _ -> "SAY {\"reason\": \"The earlier files were better.\", \"objects\": true}";
+        files.provider.model = turn -> {
+            boolean repairs = turn.request().toString().contains("(This was attempt");
+            if (turn.outputs().size() > (repairs ? 1 : 0)) {
+                return "SAY Done.";
+            }
+            if (!turn.prompt().contains("the best round of attempt 1")) {
+                return shell(repairs ? "sed -i '1,50s/done/WRONG/' notes.txt" : "sed -i '1,100s/WRONG/done/' notes.txt");
+            }
+            return repairs
+                    ? "FAIL 400 refused"
+                    : shell("echo $(grep -c WRONG notes.txt) $(wc -l < $SWARM_CHECK_OUTPUT); sed -i '101,120s/WRONG/done/' notes.txt");
+        };
+
+        terminal.exitsWith(1, "swarm fix '! grep -Hn WRONG notes.txt' --candidates 2 --repairs 1 --apply 2> said.txt");
+
+        assertEquals("30 30", files.provider.served.getLast().outputs().getFirst().strip(),
+                "the second candidate has the files of the first round, and the output of their check");
+        terminal.ok("cat said.txt")
+                .says("the reviewer sees no progress", "had 130 findings before, and still fails with 10");
+        terminal.ok(
+                "swarm $(grep 'say yes with' said.txt | grep -o 'task diff [^ ]* --step candidate/1-best') --apply --yes");
+        assertEquals("10", terminal.value("grep -c WRONG notes.txt"));
     }
 
     @Test

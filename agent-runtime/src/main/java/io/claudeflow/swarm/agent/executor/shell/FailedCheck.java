@@ -48,7 +48,7 @@ final class FailedCheck {
         output.findings(new Findings(count(), counts.byFile().size(), baseline ? groups.toList() : List.of(),
                 baseline ? counts.messages(Findings.MAX_MESSAGES_BYTES) : ""));
         try {
-            files.turn().storeOutput(files.step(), text);
+            files.turn().storeOutput(text);
         } catch (IOException e) {
             output.warn("the models cannot read the check's whole output, because it could not be stored: "
                     + e.getMessage());

@@ -53,8 +53,8 @@ final class LlmAssignments {
                 .setExpectsPatch(PatchSettings.expectsPatch(task) && !reviews && !isPart)
                 .setRepetition(StepModels.repetition(task, step.path()))
                 .setCheckReport(report)
-                .setBeginsWith(Progress.handedOn(task, step.path()).map(Step::path).orElse(""))
-                .setFailedCheck(Progress.failedCheck(task, step).orElse(""))
+                .setBeginsWith(Progress.handedOn(task, step.path()).map(Progress.HandOver::changes).orElse(""))
+                .setFailedCheck(Progress.failedCheck(task, step))
                 .setWideFailure(Progress.isWideFailure(task))
                 .setKeepsUnfinished(Progress.handsFilesOn(task) && !reviews)
                 .setProves(Proofs.areSought(task) && !reviews && !isPart)
@@ -67,7 +67,9 @@ final class LlmAssignments {
                                 : LlmSettings.TURNS))
                 .setOnlyRepeatable(task.spec().strategy() == Strategy.CONSENSUS);
         if (Division.isMerge(task, step.path())) {
-            work.setMerge(MergeWork.newBuilder().addAllParts(Division.mergedParts(task)));
+            work.setMerge(MergeWork.newBuilder()
+                    .addAllParts(Division.mergedParts(task))
+                    .setSummaries(Division.summaries(task)));
         } else if (step.path().startsWith(StepKey.CANDIDATE)) {
             work.addAllLeftOutParts(Division.unusedPatches(task));
         }

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.hivemind.ledger.patch;
 
-import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.OutputLimits;
 import io.claudeflow.swarm.mesh.agent.PatchReview;
@@ -33,19 +32,21 @@ final class ProgressReview {
     static Optional<TaskSpec> specAt(Task task, String review) {
         var path = review.replace(StepKey.REVIEW, StepKey.CANDIDATE);
         return Optional.ofNullable(task.step(path)).flatMap(step -> Progress.attempt(task, step)).map(attempt -> {
-            var earlier = Progress.handedOn(task, path)
-                    .map(from -> VoteSteps.check(task, from))
-                    .map(Step::resultOrEmpty)
+            var candidate = Objects.requireNonNull(task.step(path));
+            var earlier = Progress.beforeLastRound(task, candidate)
+                    .map(Progress.Attempt::handOver)
+                    .or(() -> Progress.handedOn(task, path))
+                    .map(Progress.HandOver::checkResult)
                     .orElse(Objects.toString(VoteSteps.baselineOutput(task), ""));
-            var patch = Objects.requireNonNull(attempt.candidate().finalOutput());
+            var patch = Objects.requireNonNull(candidate.finalOutput());
             var spec = task.spec().at(review);
             return spec.toBuilder()
                     .script(PROMPT)
                     .parameters(Map.of("check of the earlier files", earlier, "check with the patch",
-                            attempt.check().resultOrEmpty(), "doubt",
-                            attempt.doubt().isEmpty()
+                            attempt.round().checkResult(), "doubt",
+                            attempt.isBelieved()
                                     ? "the patch has more findings than the earlier files"
-                                    : attempt.doubt(),
+                                    : attempt.round().doubt(),
                             PatchReview.PATCH,
                             patch.patch() + (patch.patchBytes() > OutputLimits.MAX_PATCH_CHARS
                                     ? SHORTENED

@@ -94,7 +94,8 @@ public final class Repairs {
                             .failedPatches()
                             .stream()
                             .noneMatch(earlier -> earlier.content().equals(patch(step)))) {
-                next.add(withNextRound(step, last.failure(), Step.FailedPatch.Next.REPAIR));
+                next.add(withNextRound(Progress.withBestRound(task, step), last.failure(),
+                        Step.FailedPatch.Next.REPAIR));
             }
         }
         return next;

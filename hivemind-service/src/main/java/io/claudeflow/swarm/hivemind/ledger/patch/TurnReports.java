@@ -40,7 +40,8 @@ public final class TurnReports {
         } else {
             why = "it has failed: " + Optional.ofNullable(candidate.end()).map(Step.End::message).orElse("");
         }
-        return Excerpts.line(why, MAX_REASON_BYTES);
+        return Excerpts.line(why, MAX_REASON_BYTES)
+                + Progress.keptRound(task, candidate).map(kept -> "; " + kept).orElse("");
     }
 
     /** What a candidate learns of those before it, in at most 2 KiB for each, and whose changes its files have. Empty: it is the first, or the candidates work at once. */
@@ -49,28 +50,33 @@ public final class TurnReports {
             return Optional.empty();
         }
         var proofs = new Proofs(task);
-        var handOver = Progress.handedOn(task, path).map(from -> handOver(task, from));
+        var handOver = Progress.handedOn(task, path).map(TurnReports::handOver);
         return Turns.begun(task)
                 .stream()
-                .filter(step -> VoteSteps.number(step.path()) < VoteSteps.number(path) && step.hasCompleted())
+                .filter(step -> VoteSteps.number(step.path()) < VoteSteps.number(path))
+                .filter(step -> step.hasCompleted() || step.work().bestRound() != null)
                 .map(step -> Excerpts.head(note(task, step, proofs, handOver.isPresent()), MAX_NOTE_BYTES - 2))
                 .reduce((earlier, later) -> earlier + "\n\n" + later)
                 .map(notes -> notes + DivisionPrompts.leftOut(task) + handOver.map(text -> "\n\n" + text).orElse(""));
     }
 
-    private static String handOver(Task task, Step from) {
-        var check = VoteSteps.check(task, from);
-        return "Your files already have the changes of attempt " + (VoteSteps.number(from.path()) + 1)
+    private static String handOver(Progress.HandOver from) {
+        return "Your files already have the changes of "
+                + (from.changes().equals(from.candidate()) ? "" : "the best round of ") + "attempt "
+                + (VoteSteps.number(from.candidate()) + 1)
                 + ", and git diff shows them. You may keep, correct or undo each of them, and those that you keep are part of your patch."
-                + (check == null || check.hasCompleted()
+                + (from.checkResult().isEmpty()
                         ? ""
                         : " This is how the check ends with your files now, unlike the result of the baseline. "
-                                + check.resultOrEmpty());
+                                + from.checkResult());
     }
 
     private static String note(Task task, Step candidate, Proofs proofs, boolean handsOn) {
         var heading = "Attempt " + (VoteSteps.number(candidate.path()) + 1);
         var output = candidate.finalOutput();
+        if (!candidate.hasCompleted()) {
+            return heading + " did not count, because " + whyNot(task, candidate, proofs) + ".";
+        }
         if (output == null || output.patchBytes() == 0) {
             return heading + " has failed, because it has changed no file." + CONCLUSION + candidate.resultOrEmpty();
         }

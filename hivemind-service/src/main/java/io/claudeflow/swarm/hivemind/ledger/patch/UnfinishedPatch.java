@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The best patch of a task that has ended without a winner. The patch fails the check, but is {@link Progress}.
  *
+ * @param candidate the name of the patch for the option {@code --step}
  * @param output how the check has ended with the patch
  * @param doubt why {@code findings} may be too low, in words that continue "because"; null: the count is believed
  */
@@ -16,9 +17,9 @@ public record UnfinishedPatch(String candidate, int findingsBefore, int findings
         return !task.terminal() || !task.spec().votesOnPatches() || task.winner().isPresent()
                 ? null
                 : Progress.best(task)
-                        .map(best -> new UnfinishedPatch(best.candidate().path(), Progress.baselineCount(task),
-                                best.findings(), best.check().resultOrEmpty(),
-                                best.doubt().isEmpty() ? null : best.doubt()))
+                        .map(best -> new UnfinishedPatch(best.handOver().changes(), Progress.baselineCount(task),
+                                best.findings(), best.round().checkResult(),
+                                best.isBelieved() ? null : best.round().doubt()))
                         .orElse(null);
     }
 }

@@ -83,7 +83,8 @@
  *
  * <h2>Progress</h2>
  * In turn, a model's candidate begins with the files of the best failed patch before it, or else with the merged parts. Its own patch is still whole,
- * against the unchanged inputs. {@code Progress} decides which patch is the best, from the findings that the checks report. If the checker may have
+ * against the unchanged inputs. {@code Progress} decides which patch is the best, from the findings that the checks report. A repair may be cut off
+ * or make its patch worse, so the best of a candidate's earlier rounds counts too ({@code BestRound}). If the checker may have
  * stopped early, the turn ends with a review of its failed patch ({@code ProgressReview}). A task that ends without a winner names its best failed
  * patch ({@code UnfinishedPatch}). The checks of an older release report no findings, so none of this applies to its votes.
  *

@@ -129,6 +129,7 @@ final class Reruns {
             // With a new budget, a conversation that was told to finish continues. One that finished by itself repeats its answer without a model call.
             boolean keepsPatches = spec.votesOnPatches() && spec.checked() && hasSameRequest && rerun.budget() == null;
             boolean keepsDivision = hasSameRequest && !rerun.all();
+            boolean keepsBestRounds = hasSameRequest && rerun.corrections().isEmpty();
             // A candidate's files have the old merge. So either the parts stay as they have ended, or the candidates begin again.
             boolean isBuiltUpon = Division.isDivided(task) && task.candidates()
                     .stream()
@@ -145,6 +146,7 @@ final class Reruns {
                     .stream()
                     .skip(1)
                     .map(step -> step.with(step.work().with(List.of())))
+                    .map(step -> keepsBestRounds ? step : step.with(step.work().withBestRound(null)))
                     .map(step -> {
                         if (StepKey.isOfDivision(step.path()) && keepsDivision) {
                             return isBuiltUpon || isKept.test(step)

@@ -319,7 +319,7 @@ final class StepLifecycle implements PatchVote.Lifecycle {
         boolean unfinished = end.kind() != End.Kind.COMPLETED && task.spec().prompts(step.path())
                 && state.registers.conversationRules();
         return work.checkpoint() != null && !unfinished && TaskLimits.wide(task.spec())
-                ? step.with(new Step.Work(null, work.since(), work.lostMillis(), List.of(), null)).ended(end)
+                ? step.with(new Step.Work(null, work.since(), work.lostMillis(), List.of(), null, null)).ended(end)
                 : step.ended(end);
     }
 

@@ -75,38 +75,43 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
      * @param lostMillis run time of attempts that ended without a result, each since its last checkpoint
      * @param failedPatches a candidate's patches from the earlier rounds of the present vote
      * @param proofVote set only on the task's own step, and only if the task's vote uses the proof
+     * @param bestRound of a candidate's earlier rounds; null: none of them has lowered the findings
      */
     public record Work(@Nullable Checkpoint checkpoint, long since, long lostMillis, List<FailedPatch> failedPatches,
-            @Nullable ProofVote proofVote) {
-        static final Work NONE = new Work(null, NEVER, 0, List.of(), null);
+            @Nullable ProofVote proofVote, @Nullable BestRound bestRound) {
+        static final Work NONE = new Work(null, NEVER, 0, List.of(), null, null);
 
         public Work {
             failedPatches = List.copyOf(failedPatches);
         }
 
         public Work with(List<FailedPatch> failed) {
-            return new Work(checkpoint, since, lostMillis, failed, proofVote);
+            return new Work(checkpoint, since, lostMillis, failed, proofVote, bestRound);
         }
 
         public Work with(@Nullable ProofVote vote) {
-            return new Work(checkpoint, since, lostMillis, failedPatches, vote);
+            return new Work(checkpoint, since, lostMillis, failedPatches, vote, bestRound);
+        }
+
+        public Work withBestRound(@Nullable BestRound best) {
+            return new Work(checkpoint, since, lostMillis, failedPatches, proofVote, best);
         }
 
         public Work begun(long time) {
-            return new Work(checkpoint, time, lostMillis, failedPatches, proofVote);
+            return new Work(checkpoint, time, lostMillis, failedPatches, proofVote, bestRound);
         }
 
         public Work saved(Checkpoint next, long time) {
-            return new Work(next, since == NEVER ? NEVER : time, lostMillis, failedPatches, proofVote);
+            return new Work(next, since == NEVER ? NEVER : time, lostMillis, failedPatches, proofVote, bestRound);
         }
 
         public Work kept() {
-            return new Work(checkpoint, NEVER, lostMillis, failedPatches, proofVote);
+            return new Work(checkpoint, NEVER, lostMillis, failedPatches, proofVote, bestRound);
         }
 
         public Work lost(long time) {
             return new Work(checkpoint, NEVER, lostMillis + (since == NEVER ? 0 : Math.max(0, time - since)),
-                    failedPatches, proofVote);
+                    failedPatches, proofVote, bestRound);
         }
     }
 

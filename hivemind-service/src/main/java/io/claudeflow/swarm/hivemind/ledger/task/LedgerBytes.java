@@ -69,11 +69,13 @@ public final class LedgerBytes {
         var end = step.end();
         var last = step.last();
         var output = step.output();
+        var best = step.work().bestRound();
         var progress = step.progress();
         var checkpoint = step.checkpoint();
         return (end == null ? 0 : text(end.result()) + text(end.message())) + (last == null ? 0 : text(last.failure()))
                 + (progress == null ? 0 : text(progress.message()))
-                + (checkpoint == null ? 0 : checkpoint.data().size()) + (output == null ? 0 : output.size());
+                + (checkpoint == null ? 0 : checkpoint.data().size()) + (output == null ? 0 : output.size())
+                + (best == null ? 0 : best.size());
     }
 
     /** Counts two bytes for each character. */

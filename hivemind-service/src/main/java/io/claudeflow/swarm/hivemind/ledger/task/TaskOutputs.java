@@ -127,12 +127,17 @@ public final class TaskOutputs {
         return new HivemindReply.Artifacts(recorded.toList(),
                 steps.stream().filter(this::unrecorded).map(task::key).toList(),
                 steps.stream().filter(step -> step.phase().underWay()).map(task::key).toList(),
-                steps.stream()
-                        .filter(step -> outvoted(step) && completed(step))
-                        .flatMap(step -> Stream.ofNullable(step.finalOutput()))
-                        .flatMap(output -> output.pieces(DataPiece.Kind.CHANGES))
-                        .map(piece -> new HivemindReply.Artifacts.Archive(piece.step(), piece))
-                        .toList());
+                steps.stream().flatMap(this::outvotedChanges).toList());
+    }
+
+    /** The changes that stay readable although they are not the task's: those of a part or a loser, and those of a candidate's best earlier round. */
+    private Stream<HivemindReply.Artifacts.Archive> outvotedChanges(Step step) {
+        var last = Stream.ofNullable(step.finalOutput())
+                .filter(_ -> outvoted(step) && completed(step))
+                .flatMap(output -> output.pieces(DataPiece.Kind.CHANGES))
+                .map(piece -> new HivemindReply.Artifacts.Archive(piece.step(), piece));
+        return Stream.concat(last, Stream.ofNullable(step.work().bestRound())
+                .map(best -> new HivemindReply.Artifacts.Archive(StepKey.bestRoundOf(step.path()), best.changes())));
     }
 
     /** Whether the step has completed without a record of its output. In a task with artifacts, this means that an older release ran the step. */

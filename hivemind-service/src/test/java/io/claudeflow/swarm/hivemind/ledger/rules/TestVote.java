@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.AnswerVote;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
+import io.claudeflow.swarm.hivemind.ledger.Registers;
 import io.claudeflow.swarm.hivemind.ledger.TaskWarnings;
 import io.claudeflow.swarm.hivemind.ledger.patch.Division;
 import io.claudeflow.swarm.hivemind.ledger.patch.PatchSettings;
@@ -161,6 +162,12 @@ final class TestVote {
                         : Fixtures.stepOutput(key.attempt(), 0, edited.pieces(), List.of(), "", "", List.of(),
                                 List.of(),
                                 "", 0, "", false, StepOutput.Tests.UNKNOWN)));
+    }
+
+    /** A retry then continues the conversations, as it does in a swarm of this release. */
+    TestVote withConversationRules() {
+        ledger.apply(new LedgerCommand.WriteRegister(Registers.CONVERSATIONS, 0, ""));
+        return this;
     }
 
     void cancel() {

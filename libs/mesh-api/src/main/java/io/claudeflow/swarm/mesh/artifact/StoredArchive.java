@@ -76,9 +76,10 @@ public record StoredArchive(String step, int attempt, int parts, long bytes, @Nu
         return step.startsWith(CHANGES) ? step.substring(CHANGES.length()) : step;
     }
 
-    /** The name of that step for the option {@code --step}, such as {@code lint/3} or {@code candidate/0}. */
+    /** The name of that step for the option {@code --step}, such as {@code lint/3} or {@code candidate/0}. Only its label tells a candidate's best round from its last one. */
     public String stepOption() {
-        return producer().replace('.', '/').replaceFirst("^" + StepKey.SUB, "");
+        var name = producer().replace('.', '/').replaceFirst("^" + StepKey.SUB, "");
+        return StepKey.bestRoundOf(name).equals(label) ? StepKey.bestRoundOf(name) : name;
     }
 
     /** The URL path of an attempt's archive; those of its parts add a slash and a number from 0. */

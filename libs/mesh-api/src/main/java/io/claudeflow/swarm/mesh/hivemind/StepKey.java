@@ -40,6 +40,16 @@ public record StepKey(String taskUid, String path, int attempt) {
         return CANDIDATE + check.substring(prefix.length());
     }
 
+    /** Names the changes of a candidate's best earlier round, where the candidate's path names those of its last round. No step has that name. */
+    public static String bestRoundOf(String candidate) {
+        return candidate + "-best";
+    }
+
+    /** Names the stored output of one attempt of a check. The baseline has only one output, which its path names. */
+    public static String outputOf(String check, int attempt) {
+        return check.equals(BASELINE) ? check : check + "/" + attempt;
+    }
+
     /** Whether that step is a candidate, a check, a review, a coordinator or a part. */
     public static boolean isOfVote(String path) {
         return path.startsWith(CANDIDATE) || path.startsWith(CHECK) || path.startsWith(REVIEW)
