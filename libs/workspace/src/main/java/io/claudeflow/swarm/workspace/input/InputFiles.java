@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -106,14 +107,32 @@ public final class InputFiles {
         if (!tracked.isEmpty() || Files.exists(named.resolve(".git"))) {
             emptyFolders.add(ZipFiles.REPOSITORY);
         }
+        var ownOutputs = ownOutputs();
         for (var path : scan.files()) {
-            put(path, root.resolve(path));
+            if (ownOutputs.contains(realRoot.resolve(path))) {
+                leftOut.add(path);
+            } else {
+                put(path, root.resolve(path));
+            }
         }
         leftOut.addAll(scan.leftOut());
         var outer = repository.outerRules();
         if (!outer.isEmpty()) {
             files.putIfAbsent(start + FolderScan.OUTER_RULES, FileVersion.of(outer.getBytes(StandardCharsets.UTF_8)));
         }
+    }
+
+    /** The files to which this process prints, as after {@code 2> log.txt}. They grow during the upload, and are no part of the project. */
+    private static Set<Path> ownOutputs() throws IOException {
+        var outputs = new HashSet<Path>();
+        for (var stream : List.of(Path.of("/dev/stdout"), Path.of("/dev/stderr"))) {
+            try {
+                outputs.add(stream.toRealPath());
+            } catch (FileSystemException e) {
+                // The stream is a pipe or a socket, which has no path.
+            }
+        }
+        return outputs;
     }
 
     private void put(String path, Path file) throws IOException {
