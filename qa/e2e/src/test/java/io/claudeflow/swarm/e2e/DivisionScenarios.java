@@ -4,6 +4,7 @@ import static io.claudeflow.swarm.e2e.ScriptedProvider.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,63 @@ abstract class DivisionScenarios {
         assertEquals(1 + 2 * PARTS + 1, files.provider.served.size(), "a coordinator, the parts, and one review");
         assertTrue(files.provider.served.stream().flatMap(turn -> turn.outputs().stream()).distinct().count() > 1,
                 "the parts have run on several agents");
+    }
+
+    @Tag("thorough")
+    @Test
+    void thePartsBecomeOnePullRequest() throws IOException {
+        var repository = publish("divided");
+        files.provider.model = model(Map.of());
+
+        withToken().ok(FIX + "--pull-request --token-env TOKEN --repo " + repository.url())
+                .says("Proven:", "/divided/pulls/1");
+
+        assertHasAllParts(repository, 1).says("**Proven:**", "> The part with m3a.py, m3b.py, before the merge:", "> Done.");
+    }
+
+    @Tag("thorough")
+    @Test
+    void thePartsOfALabelledIssueBecomeOnePullRequestAndOneComment() throws IOException {
+        var repository = publish("divided-issue");
+        files.provider.model = model(Map.of());
+        repository.createLabel("swarm");
+        int issue = repository.openIssue(Gitea.User.STRANGER, "The check fails", "Replace the deprecated calls.");
+        repository.label(issue, "swarm");
+
+        try {
+            withToken().ok("swarm task submit --name divided-issues --issue-label swarm --token-env TOKEN --repo "
+                    + repository.url()
+                    + " --tokens 90000 --tool shell --prompt 'Fix it.' --check 'python3 check.py'");
+            IssueScenarios.awaitReportOfAPullRequest(repository, issue);
+        } finally {
+            terminal.ok("k delete swarmtask divided-issues --ignore-not-found");
+        }
+
+        assertEquals(1, repository.commentsBy(Gitea.User.SWARM, issue).size());
+        // Issues and pull requests share their numbers.
+        assertHasAllParts(repository, issue + 1).says("Refs #" + issue);
+        assertTrue(calls("0").getFirst().prompt().contains("Replace the deprecated calls."), "a part reads the issue");
+    }
+
+    /** Publishing makes the first commit itself. */
+    private Gitea.Repository publish(String name) throws IOException {
+        terminal.ok("rm -rf .git");
+        return files.gitea().publish(terminal, name);
+    }
+
+    private Terminal withToken() throws IOException {
+        return terminal.with("export TOKEN=" + files.gitea().swarmToken());
+    }
+
+    /** Returns the description of the repository's only pull request. */
+    private Text assertHasAllParts(Gitea.Repository repository, int number) {
+        assertEquals(List.of("open"), repository.pullRequestStates());
+        var pull = repository.pullRequest(number);
+        terminal.ok("git fetch -q origin " + pull.branch() + "; git merge -q --ff-only FETCH_HEAD");
+        assertAllFixed();
+        assertEquals("2", terminal.value("git rev-list --count HEAD"), "the parts are one commit");
+        assertEquals(List.of(1, 2, 2, 2, 2, 0), counts(COORDINATOR, "0", "1", "2", "3", CANDIDATE));
+        return pull.description();
     }
 
     @Tag("thorough")

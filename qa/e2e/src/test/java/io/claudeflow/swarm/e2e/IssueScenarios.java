@@ -55,7 +55,7 @@ abstract class IssueScenarios {
         terminal.ok("k delete swarmtask watch issue-copy --ignore-not-found");
     }
 
-    private static void awaitReportOfAPullRequest(Gitea.Repository repository, int issue) {
+    static void awaitReportOfAPullRequest(Gitea.Repository repository, int issue) {
         Awaitility.await("the swarm's comment that it has opened a pull request")
                 .atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofMillis(250))

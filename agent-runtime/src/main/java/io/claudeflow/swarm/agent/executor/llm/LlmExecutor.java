@@ -53,7 +53,7 @@ public final class LlmExecutor implements StepExecutor {
         }
         return step.work().hasMerge()
                 ? new MergeRun(parts.vertx(), parts.shell(), request, listener)
-                        .start(step.work().getMerge().getPartsList())
+                        .start(step.work().getMerge())
                 : new LlmRun(parts.with(step.calls().gateway().model()), guard, request, step, listener).start();
     }
 

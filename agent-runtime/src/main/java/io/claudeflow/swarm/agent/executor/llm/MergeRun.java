@@ -8,6 +8,7 @@ import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
 import io.claudeflow.swarm.agent.workspace.MergedParts;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
 import io.claudeflow.swarm.kit.text.ShortText;
+import io.claudeflow.swarm.mesh.agent.v1.MergeWork;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -35,23 +36,22 @@ final class MergeRun implements StepRun {
         agent = new ContextCalls(vertx.getOrCreateContext());
     }
 
-    /** @param parts the paths of their steps */
-    MergeRun start(List<String> parts) {
+    MergeRun start(MergeWork work) {
         Thread.ofVirtual().name("merge-" + request.task()).start(() -> {
-            var ended = run(parts);
+            var ended = run(work);
             agent.run(() -> outcome.complete(agent.stopped().orElse(ended)));
         });
         return this;
     }
 
-    private StepOutcome run(List<String> parts) {
+    private StepOutcome run(MergeWork work) {
         try (var files = Objects.requireNonNull(request.inputs().files())) {
             var _ = files.base();
             findBorrowedSecrets(files);
-            var merged = MergedParts.of(files.stepChanges().of(parts));
+            var merged = MergedParts.of(files.stepChanges().of(work.getPartsList()));
             files.storeChanges(merged.changes(), Objects.requireNonNullElse(request.fields().protect(), List.of()));
             listener.output().leftOutParts(List.copyOf(merged.conflicts().keySet()));
-            return new StepOutcome(StepOutcome.End.SUCCEEDED, 0, account(parts.size(), merged), false, duration(), "");
+            return new StepOutcome(StepOutcome.End.SUCCEEDED, 0, account(work, merged), false, duration(), "");
         } catch (IOException | RuntimeException e) {
             return ended(StepOutcome.End.FAILED,
                     request.mask().on("the parts could not be merged: " + e.getMessage()));
@@ -69,7 +69,8 @@ final class MergeRun implements StepRun {
         }
     }
 
-    private static String account(int parts, MergedParts merged) {
+    private static String account(MergeWork work, MergedParts merged) {
+        int parts = work.getPartsCount();
         var text = new StringBuilder(parts == 0
                 ? "No part has a patch that counts."
                 : "The patch has the changes of " + (parts == 1 ? "one part." : parts + " parts."));
@@ -77,7 +78,7 @@ final class MergeRun implements StepRun {
                 .forEach((part, files) -> text.append(" It lacks what " + part + " has changed in "
                         + ShortText.of(String.join(", ", files), MAX_NAMED_CHARS)
                         + ", because that conflicts with another part."));
-        return text.toString();
+        return text.append(work.getSummaries()).toString();
     }
 
     private StepOutcome ended(StepOutcome.End end, String message) {

@@ -6,7 +6,9 @@ import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.hivemind.DivisionPlan;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The steps that divide a wide failure: a coordinator, the parts that run side by side, and the first candidate, which only merges the parts. */
 public final class Division {
@@ -15,6 +17,8 @@ public final class Division {
     /** The traceback of one failed test may well name five files, so a wide failure needs more. */
     private static final int MIN_FILES = 6;
     private static final int MIN_FINDINGS = 12;
+    private static final int MAX_FILES_BYTES = 200;
+    private static final int MAX_SUMMARIES_BYTES = 8 << 10;
 
     private Division() {}
 
@@ -93,6 +97,18 @@ public final class Division {
                 .filter(part -> VoteSteps.tests(part).weakening().isEmpty())
                 .map(Step::path)
                 .toList();
+    }
+
+    /** What the model of each merged part has concluded, in a paragraph each. People read these texts as the summary of the merged patch. */
+    public static String summaries(Task task) {
+        var merged = mergedParts(task);
+        return parts(task).stream()
+                .filter(part -> merged.contains(part.path()))
+                .map(part -> "\n\nThe part with " + Excerpts.line(String.join(", ", part.files()), MAX_FILES_BYTES)
+                        + ", before the merge:\n"
+                        + Excerpts.head(Objects.requireNonNull(task.step(part.path())).resultOrEmpty().strip(),
+                                MAX_SUMMARIES_BYTES / merged.size()))
+                .collect(Collectors.joining());
     }
 
     /** The parts whose patches the merged patch lacks. Call it once the merge has ended. */
