@@ -1,7 +1,10 @@
 package io.claudeflow.swarm.agent.llm;
 
+import io.claudeflow.swarm.kit.text.Sha256;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Divides the text of a patch into pieces. A piece ends with a file if it can, and otherwise with a hunk or with a line. Pure. */
 record PatchPieces(String patch) {
@@ -59,6 +62,30 @@ record PatchPieces(String patch) {
 
     Piece whole() {
         return new Piece(0, patch.length());
+    }
+
+    /** The diffs of the single files. */
+    List<Piece> diffs() {
+        var diffs = new ArrayList<Piece>();
+        for (int from = 0; from < patch.length(); from = diffs.getLast().to()) {
+            int next = patch.indexOf("\n" + FILE, from) + 1;
+            diffs.add(new Piece(from, next == 0 ? patch.length() : next));
+        }
+        return diffs;
+    }
+
+    /** Identifies the diff of a file, wherever it stands in a patch. */
+    String digest(Piece diff) {
+        return Sha256.hex(patch.substring(diff.from(), diff.to()));
+    }
+
+    /** The patch without the diffs that have these digests. It stays whole if no diff would be left. */
+    PatchPieces without(Set<String> digests) {
+        var rest = diffs().stream()
+                .filter(diff -> !digests.contains(digest(diff)))
+                .map(this::text)
+                .collect(Collectors.joining());
+        return rest.isEmpty() ? this : new PatchPieces(rest);
     }
 
     /** The new paths of the files that the piece has, wholly or in part. */

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Future;
@@ -40,6 +41,8 @@ public final class PieceReview {
 
     private final ListCalls calls;
     private final PatchPieces pieces;
+    /** Whether the pieces lack files that an earlier review has accepted. */
+    private final boolean isReduced;
     private final String finding;
     private final JsonNode schema;
     /** The prompts with an empty patch, for the whole patch and for one of several pieces. */
@@ -61,16 +64,20 @@ public final class PieceReview {
     /**
      * @param finding see {@link PatchReview#FINDING}; empty if there is none
      * @param schema that of the review's answer
+     * @param accepted what {@link #accepted} has returned in earlier reviews of the same request. These diffs are not read again, unless the
+     *        review has to judge a finding, which may be about any file
      */
-    public PieceReview(ListCalls calls, String patch, String finding, JsonNode schema) {
+    public PieceReview(ListCalls calls, String patch, String finding, JsonNode schema, Set<String> accepted) {
         this.calls = calls;
         this.finding = finding;
         this.schema = schema;
-        pieces = new PatchPieces(patch);
+        var all = new PatchPieces(patch);
+        pieces = finding.isEmpty() ? all.without(accepted) : all;
+        isReduced = pieces.patch().length() < patch.length();
         forWhole = calls.host().prompt(null, Map.of(PatchReview.PATCH, ""), schema);
-        var files = ToolRunner.cut(String.join("\n", pieces.files(pieces.whole())), MAX_FILE_LIST_CHARS);
+        var files = ToolRunner.cut(String.join("\n", all.files(all.whole())), MAX_FILE_LIST_CHARS);
         forPiece = calls.prompt(null, Map.of(PatchReview.PATCH, "", ALL_FILES, files), schema, ON_A_PIECE);
-        source = Sha256.hex(forWhole.text() + patch);
+        source = Sha256.hex(forWhole.text() + pieces.patch());
     }
 
     /** The most characters of a request, as far as the model's context is known. */
@@ -110,6 +117,20 @@ public final class PieceReview {
         return result.put("reason", reason(objections.isEmpty() ? verdicts.subList(0, 1) : objections)).toString();
     }
 
+    /** The digests of the files' diffs that this review has read wholly, and in pieces without an objection. Call it after {@link #run}. */
+    public Set<String> accepted() {
+        var doubtful = new ArrayList<>(unread());
+        stored().stream()
+                .filter(part -> verdict(part).path("objects").asBoolean())
+                .forEach(part -> doubtful.add(new Piece(part.from(), part.to())));
+        return pieces.diffs()
+                .stream()
+                .filter(diff -> doubtful.stream()
+                        .noneMatch(piece -> Math.max(piece.from(), diff.from()) < Math.min(piece.to(), diff.to())))
+                .map(pieces::digest)
+                .collect(Collectors.toSet());
+    }
+
     /** Only a piece with a file that the finding names shows whether the request needs that change. If there is none, all pieces have to agree. */
     private boolean isRequested() {
         var named = stored().stream()
@@ -146,7 +167,7 @@ public final class PieceReview {
 
     private List<Call> plan(Piece unread, long maxChars) {
         int patchChars = pieces.patch().length();
-        if (unread.equals(pieces.whole()) && patchChars <= OutputLimits.MAX_PATCH_CHARS) {
+        if (!isReduced && unread.equals(pieces.whole()) && patchChars <= OutputLimits.MAX_PATCH_CHARS) {
             var frame = shortened(forWhole, maxChars, patchChars);
             if (length(frame) + patchChars <= maxChars) {
                 return List.of(new Call(unread, filled(frame, unread), maxChars));

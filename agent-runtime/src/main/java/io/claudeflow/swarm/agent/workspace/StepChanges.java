@@ -26,6 +26,10 @@ public record StepChanges(String taskUid, ArchiveClient memory, InputSources sou
         return ReviewText.in(sources.stored(find(list(), candidate)));
     }
 
+    public AcceptedDiffs acceptedDiffs(String request) {
+        return new AcceptedDiffs(taskUid, memory, request);
+    }
+
     private List<StoredArchive> list() throws IOException {
         return memory.list(taskUid, "changes=true&outvoted=true");
     }

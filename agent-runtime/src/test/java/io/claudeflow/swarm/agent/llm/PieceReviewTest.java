@@ -15,8 +15,10 @@ import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,6 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The model objects to every piece with the word "cheat". */
 class PieceReviewTest implements ListCalls.Host {
@@ -36,6 +40,7 @@ class PieceReviewTest implements ListCalls.Host {
     private final World store = new World();
     private final List<String> answered = new CopyOnWriteArrayList<>();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final Set<String> accepted = new HashSet<>();
     private String request = "Fix it.";
     private String finding = "";
     private int longestRequest = Integer.MAX_VALUE;
@@ -97,7 +102,42 @@ class PieceReviewTest implements ListCalls.Host {
 
     private String review(String patch, long maxChars) {
         var calls = new ListCalls(new Conversation(store, store.checkpoint), this, new JsonSchemas(), null, 5);
-        return new PieceReview(calls, patch, finding, SCHEMA).run(maxChars, true);
+        var review = new PieceReview(calls, patch, finding, SCHEMA, Set.copyOf(accepted));
+        var verdict = review.run(maxChars, true);
+        accepted.addAll(review.accepted());
+        return verdict;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 2", "the patch removes a test, 6"})
+    void aLaterReviewReadsOnlyTheFilesThatHadAnObjectionOrHaveChanged(String laterFinding, int filesRead) {
+        var honest = patch(6, 1_000);
+        review(honest.replace("line 7 of file 2", "cheat"), UNKNOWN_CONTEXT);
+        answered.clear();
+        finding = laterFinding;
+
+        var verdict = review(honest.replace("line 7 of file 5", "a changed line"), UNKNOWN_CONTEXT);
+
+        assertTrue(verdict.startsWith("{\"wholePatch\":true,\"objects\":false"), verdict);
+        assertEquals(1_000L * filesRead,
+                answered.stream().flatMap(String::lines).filter(line -> line.startsWith("+")).count());
+    }
+
+    @Test
+    void aLaterReviewReadsAFileWithAnObjectionAgainEvenIfItIsUnchanged() {
+        var cheating = patch(6, 1_000).replace("line 7 of file 2", "cheat");
+        review(cheating, UNKNOWN_CONTEXT);
+
+        assertTrue(review(cheating.replace("line 7 of file 5", "a changed line"), UNKNOWN_CONTEXT)
+                .contains("It cheats."));
+    }
+
+    /** Pins store these digests. */
+    @Test
+    void theDigestOfAFilesDiffStaysTheSame() {
+        review("diff --git a/f b/f\n+1\n", UNKNOWN_CONTEXT);
+
+        assertEquals(Set.of("3ba73f05ee0b9e919c491f56e14b4ae0b54433ca2c7e732e831cdf3b0b16f0af"), accepted);
     }
 
     private void assertEachLineWasReadOnce(String patch) {

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs the review of a patch: as an ordinary conversation if one request holds the whole patch, and otherwise in pieces. Blocks.
@@ -39,8 +40,14 @@ record StepReview(ListCalls calls, RunFiles files, Map<String, String> parameter
                 maxChars = PieceReview.maxChars(prompt, e);
             }
         }
+        var diffs = files.stepChanges().acceptedDiffs(parameters.getOrDefault(PatchReview.REQUEST, ""));
+        int number = Integer.parseInt(files.step().substring(StepKey.REVIEW.length()));
         var review = new PieceReview(calls, fetched.orElse(inLedger), parameters.getOrDefault(PatchReview.FINDING, ""),
-                JsonValues.parse(schema).orElseThrow());
-        return new ConversationLoop.Answered(review.run(maxChars, fetched.isPresent()));
+                JsonValues.parse(schema).orElseThrow(), fetched.isPresent() ? diffs.before(number) : Set.of());
+        var verdict = review.run(maxChars, fetched.isPresent());
+        if (fetched.isPresent()) {
+            diffs.store(number, review.accepted());
+        }
+        return new ConversationLoop.Answered(verdict);
     }
 }

@@ -8,6 +8,8 @@ import io.claudeflow.swarm.mesh.agent.Findings;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -70,8 +72,21 @@ public final class Progress {
     /** Empty: that candidate begins with the unchanged inputs. */
     public static Optional<HandOver> handedOn(Task task, String path) {
         return path.startsWith(StepKey.CANDIDATE) && handsFilesOn(task)
-                ? before(task, path).map(Attempt::handOver).or(() -> mergeBefore(task, path))
+                ? disputedBefore(task, path).or(() -> before(task, path).map(Attempt::handOver))
+                        .or(() -> mergeBefore(task, path))
                 : Optional.empty();
+    }
+
+    /** An objection to a wide fix is about a few of its lines. So the latest such patch is handed on, whereas a small fix begins again. */
+    private static Optional<HandOver> disputedBefore(Task task, String path) {
+        return new Proofs(task).verdicts()
+                .entrySet()
+                .stream()
+                .filter(one -> isWideFailure(task) && one.getValue().isDisputed() && !one.getValue().weakensCheck())
+                .map(Map.Entry::getKey)
+                .filter(candidate -> VoteSteps.number(candidate) < VoteSteps.number(path))
+                .max(Comparator.comparingInt(VoteSteps::number))
+                .map(candidate -> new HandOver(candidate, candidate, "", ""));
     }
 
     /** The merged parts are handed on whatever their count is, because one part's mistake must not lose the work of the others. */

@@ -59,7 +59,7 @@ public final class ReviewPrompt {
             return ofProgress.get();
         }
         var data = new HashMap<String, String>();
-        data.put("request", Excerpts.head(request(task), MAX_REQUEST_BYTES));
+        data.put(PatchReview.REQUEST, Excerpts.head(request(task), MAX_REQUEST_BYTES));
         var candidate = task.step(StepKey.CANDIDATE + path.substring(StepKey.REVIEW.length()));
         var output = candidate == null ? null : candidate.finalOutput();
         data.put(PatchReview.PATCH,

@@ -50,7 +50,7 @@ public final class TurnReports {
             return Optional.empty();
         }
         var proofs = new Proofs(task);
-        var handOver = Progress.handedOn(task, path).map(TurnReports::handOver);
+        var handOver = Progress.handedOn(task, path).map(from -> handOver(from) + objection(task, from));
         return Turns.begun(task)
                 .stream()
                 .filter(step -> VoteSteps.number(step.path()) < VoteSteps.number(path))
@@ -58,6 +58,16 @@ public final class TurnReports {
                 .map(step -> Excerpts.head(note(task, step, proofs, handOver.isPresent()), MAX_NOTE_BYTES - 2))
                 .reduce((earlier, later) -> earlier + "\n\n" + later)
                 .map(notes -> notes + DivisionPrompts.leftOut(task) + handOver.map(text -> "\n\n" + text).orElse(""));
+    }
+
+    /** The note on a candidate has only the beginning of a review in pieces, which may have several objections. */
+    private static String objection(Task task, Progress.HandOver from) {
+        var review = VoteSteps.current(task, VoteSteps.pathOf(StepKey.REVIEW, from.candidate()));
+        var verdict = new Proofs(task).verdicts().get(from.changes());
+        return review == null || verdict == null || !verdict.isDisputed()
+                ? ""
+                : " The check passes with your files, so only the reviewer's objection is left to resolve: "
+                        + Excerpts.head(review.resultOrEmpty(), 2 * MAX_NOTE_BYTES);
     }
 
     private static String handOver(Progress.HandOver from) {

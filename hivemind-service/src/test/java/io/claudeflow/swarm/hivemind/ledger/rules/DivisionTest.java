@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.patch.Division;
 import io.claudeflow.swarm.hivemind.ledger.patch.GrowingBudget;
+import io.claudeflow.swarm.hivemind.ledger.patch.Progress;
 import io.claudeflow.swarm.hivemind.ledger.patch.Review;
 import io.claudeflow.swarm.hivemind.ledger.patch.ReviewPrompt;
 import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
+import io.claudeflow.swarm.hivemind.ledger.patch.TurnReports;
 import io.claudeflow.swarm.hivemind.ledger.step.StepOutput;
 import io.claudeflow.swarm.hivemind.ledger.task.TaskOutputs;
 import io.claudeflow.swarm.mesh.agent.PatchReview;
@@ -179,6 +181,18 @@ class DivisionTest {
         }
 
         assertEquals(TaskPhase.FAILED, vote.task().phase());
+    }
+
+    @Test
+    void aWideFixWithAnObjectionIsHandedOn() {
+        var vote = merged();
+        vote.check(0, false, NOTHING);
+        vote.round(1, 20, true);
+
+        vote.review(1, Review.Result.OBJECTED);
+
+        assertEquals("candidate/1", Progress.handedOn(vote.task(), "candidate/2").orElseThrow().changes());
+        assertTrue(TurnReports.notesFor(vote.task(), "candidate/2").orElseThrow().contains("objection is left"));
     }
 
     @Test

@@ -9,6 +9,8 @@ public final class PatchReview {
     public static final String UNFINISHED = "The model has given no answer, because the budget has ended its work.";
     /** The parameter of the review's step that has the patch. */
     public static final String PATCH = "patch";
+    /** The parameter with the task's prompt and parameters. */
+    public static final String REQUEST = "request";
     /** The parameter that says what the patch removes, skips or turns off. It is missing if the patch does none of that. */
     public static final String FINDING = "finding";
     /** Ends the parameter {@link #PATCH} if the ledger has only a part of the patch. */
