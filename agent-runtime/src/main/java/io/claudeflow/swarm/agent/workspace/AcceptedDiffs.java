@@ -40,7 +40,8 @@ public record AcceptedDiffs(String taskUid, ArchiveClient memory, String request
 
     /** A retry may have another request, for which the earlier verdicts do not hold. */
     private String pin(int candidate) {
-        return StoredArchive.PINS + "/" + taskUid + "/accepted." + Sha256.hex(request).substring(0, REQUEST_DIGEST_CHARS)
+        return StoredArchive.PINS + "/" + taskUid + "/accepted."
+                + Sha256.hex(request).substring(0, REQUEST_DIGEST_CHARS)
                 + "." + candidate;
     }
 }

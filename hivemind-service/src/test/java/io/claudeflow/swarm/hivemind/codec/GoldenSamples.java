@@ -251,7 +251,8 @@ final class GoldenSamples {
             tasks.add(open(about, birth, phase, 2, new Step.Work(saved, 55, 44, List.of(), null, null), true, null));
         }
         for (var kind : EnumSet.complementOf(EnumSet.of(Task.TerminationRequest.Kind.RESTORED))) {
-            tasks.add(open(about, birth, StepPhase.CANCELLING, 1, new Step.Work(null, Step.NEVER, 3, List.of(), null, null),
+            tasks.add(open(about, birth, StepPhase.CANCELLING, 1,
+                    new Step.Work(null, Step.NEVER, 3, List.of(), null, null),
                     false,
                     new Task.TerminationRequest(kind, "why")));
         }

@@ -121,7 +121,8 @@ abstract class DivisionScenarios {
         withToken().ok(FIX + "--pull-request --token-env TOKEN --repo " + repository.url())
                 .says("Proven:", "/divided/pulls/1");
 
-        assertHasAllParts(repository, 1).says("**Proven:**", "> The part with m3a.py, m3b.py, before the merge:", "> Done.");
+        assertHasAllParts(repository, 1).says("**Proven:**", "> The part with m3a.py, m3b.py, before the merge:",
+                "> Done.");
     }
 
     @Tag("thorough")

@@ -126,7 +126,8 @@ abstract class TurnScenarios {
                 return "SAY Done.";
             }
             if (!turn.prompt().contains("the best round of attempt 1")) {
-                return shell(repairs ? "sed -i '1,50s/done/WRONG/' notes.txt" : "sed -i '1,100s/WRONG/done/' notes.txt");
+                return shell(
+                        repairs ? "sed -i '1,50s/done/WRONG/' notes.txt" : "sed -i '1,100s/WRONG/done/' notes.txt");
             }
             return repairs
                     ? "FAIL 400 refused"

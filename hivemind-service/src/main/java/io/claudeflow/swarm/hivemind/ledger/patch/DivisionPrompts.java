@@ -18,13 +18,14 @@ final class DivisionPrompts {
             time, each in its own copy of the project, and cannot talk to each other. Their changes are then merged by lines.
 
             Divide the work into at most %d parts, and name each listed file in exactly one part. A folder followed by * stands for all listed files \
-            in that folder.
+            in that folder and below it, except those that another part names more exactly.
             - The job takes as long as its slowest part, so give the parts about equal work. Do not make a part for only a few quick findings.
             - Keep files together that have to change together.
             - Give only one part if one small change would fix nearly everything, as when many tests fail on one renamed function.
             - The agents see the request, their files and their findings, so do not repeat those, and do not guess at code that you cannot see. Use \
             an instruction only for what the parts have to agree on, such as who may change a shared file that is not listed. Every agent reads the \
-            instructions of all parts, so say each thing once. Most instructions can be empty.
+            instructions of all parts, so say each thing once. Most instructions can be empty. A reviewer objects to casts and to types \
+            such as Any that hide a finding, so do not advise them.
             Answer at once and briefly, because all agents wait for you.""";
     private static final String SCHEMA = """
             {"type":"object","properties":{"parts":{"type":"array","items":{"type":"object","properties":{"files":{"type":"array",\
@@ -105,8 +106,8 @@ final class DivisionPrompts {
                 .filter(part -> !part.instruction().isBlank())
                 .sorted(Comparator.comparing(part -> !part.equals(own)))
                 .map(part -> (part.equals(own)
-                        ? "With your files: "
-                        : "With the files " + Excerpts.line(String.join(", ", part.files()), MAX_LINE_BYTES) + ": ")
+                        ? "Noted for your part: "
+                        : "Noted for the part with " + Excerpts.line(String.join(", ", part.files()), MAX_LINE_BYTES) + ": ")
                         + part.instruction())
                 .collect(Collectors.joining("\n"));
         if (!instructions.isEmpty()) {

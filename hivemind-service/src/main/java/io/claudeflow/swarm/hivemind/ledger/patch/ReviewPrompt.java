@@ -44,6 +44,8 @@ public final class ReviewPrompt {
             {"type":"object","properties":{"reason":{"type":"string"},"objects":{"type":"boolean"},"needsTest":{"type":"boolean"},\
             "requested":{"type":"boolean"}},"required":["reason","objects","needsTest","requested"],"additionalProperties":false}""";
     private static final String FOLLOW_UP = "[This is a follow-up. The patch may also have the changes for earlier requests, which are not shown here.]\n\n";
+    /** For a patch that is reviewed in pieces. Each piece repeats the check's output, most of which is about other pieces. */
+    private static final int MAX_BASELINE_BYTES = 3 << 10;
     private static final int MAX_REQUEST_BYTES = 64 << 10;
 
     private ReviewPrompt() {}
@@ -64,7 +66,9 @@ public final class ReviewPrompt {
         var output = candidate == null ? null : candidate.finalOutput();
         data.put(PatchReview.PATCH,
                 output == null ? "" : output.patch() + (isCut(output) ? PatchReview.CUT : ""));
-        Optional.ofNullable(VoteSteps.baselineOutput(task)).ifPresent(text -> data.put("check before the patch", text));
+        Optional.ofNullable(VoteSteps.baselineOutput(task))
+                .map(text -> output != null && isCut(output) ? Excerpts.head(text, MAX_BASELINE_BYTES) : text)
+                .ifPresent(text -> data.put("check before the patch", text));
         var removals = candidate == null ? "" : new Proofs(task).removals(candidate);
         if (!removals.isEmpty()) {
             data.put(PatchReview.FINDING, removals);

@@ -75,7 +75,7 @@ class DivisionTest {
         assertTrue(coordinator.llm().tools().isEmpty() && !coordinator.workspace().hasFiles());
         assertEquals(List.of("part/0", "part/1", "part/2"), vote.open());
         assertEquals(Map.of("your files", "f0\nf1", "notes of the coordinator, which all agents read",
-                "With your files: Call it Row."), part.parameters());
+                "Noted for your part: Call it Row."), part.parameters());
         assertEquals(List.of("strong", "cheap", "cheap", "strong"),
                 Stream.of("coordinator", "part/2", "candidate/1", "candidate/2")
                         .map(path -> StepModels.of(vote.task(), path))

@@ -47,7 +47,9 @@ class ProgressRulesTest {
 
     private static String beginsWith(TestVote vote, int candidate) {
         assertEquals(List.of("candidate/" + candidate), vote.open());
-        return Progress.handedOn(vote.task(), "candidate/" + candidate).map(Progress.HandOver::changes).orElse("the inputs");
+        return Progress.handedOn(vote.task(), "candidate/" + candidate)
+                .map(Progress.HandOver::changes)
+                .orElse("the inputs");
     }
 
     private static String failedCheck(TestVote vote, String path) {
