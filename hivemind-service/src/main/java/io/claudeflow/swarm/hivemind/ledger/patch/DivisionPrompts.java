@@ -107,7 +107,8 @@ final class DivisionPrompts {
                 .sorted(Comparator.comparing(part -> !part.equals(own)))
                 .map(part -> (part.equals(own)
                         ? "Noted for your part: "
-                        : "Noted for the part with " + Excerpts.line(String.join(", ", part.files()), MAX_LINE_BYTES) + ": ")
+                        : "Noted for the part with " + Excerpts.line(String.join(", ", part.files()), MAX_LINE_BYTES)
+                                + ": ")
                         + part.instruction())
                 .collect(Collectors.joining("\n"));
         if (!instructions.isEmpty()) {
