@@ -281,14 +281,16 @@ abstract class DivisionScenarios {
         assertEquals(List.of(1, 2, 2, 2, 0), counts(COORDINATOR, "0", "1", "2", CANDIDATE));
     }
 
+    /** The command treats SIGTERM like Ctrl-C. A test that was started in the background cannot use SIGINT, which its processes then ignore. */
     @Tag("thorough")
     @Test
     void noFinishedPartIsPaidTwiceAfterCtrlC() {
-        beforeTheLastPart("$(sed -n 's/^task: //p' .git/fix.log)", () -> terminal
-                .ok("kill -INT -- -$(cat .git/fix.pid); until grep -q 'is suspended' .git/fix.log; do sleep 0.2; done"));
+        var awaitSuspension = "until grep -q 'is suspended' .git/fix.log; do sleep 0.2; done";
+        beforeTheLastPart("$(sed -n 's/^task: //p' .git/fix.log)",
+                () -> terminal.ok("kill -TERM -- -$(cat .git/fix.pid); " + awaitSuspension));
 
-        terminal.run("set -m; " + FIX + "> .git/fix.log 2>&1 & echo $! > .git/fix.pid; wait; cat .git/fix.log")
-                .says("is suspended");
+        terminal.ok("touch .git/fix.log; set -m; " + FIX + "> .git/fix.log 2>&1 & echo $! > .git/fix.pid; "
+                + awaitSuspension);
         terminal.ok(FIX + "--apply");
 
         assertAllFixed();

@@ -194,6 +194,7 @@ abstract class PullRequestScenarios {
                     + " --parallelism 1 -- sh -c 'sleep 20; date +%N > f'");
             awaitFirstRepository(restored, "both");
             var backup = restored.value("swarm backup create");
+            var secret = restored.value("k get swarmtask both -o 'jsonpath={.spec.repositories.secretRef.name}'");
             restored.run("ended both").says("pull requests: 2");
             assertEquals(ONE_OPEN, first.pullRequestStates(), "the first repository before the restore");
             assertEquals(ONE_OPEN, second.pullRequestStates(), "the second repository before the restore");
@@ -202,6 +203,8 @@ abstract class PullRequestScenarios {
             startSwarmWithBackups(restored, "restoreFrom: " + backup);
             assertEquals("Suspended", restored.value("k get swarmtask both -o 'jsonpath={.status.phase}'"),
                     "the restored template waits for a person");
+            // The token was deleted with its last task, and a backup has no Secrets.
+            restored.ok("k create secret generic " + secret + " --from-literal=token=$TOKEN");
             restored.ok("k patch swarmtask both --type merge -p '{\"spec\": {\"suspend\": false}}'");
             restored.run("ended both").says("pull requests: 2");
             assertEquals(ONE_OPEN, first.pullRequestStates(), "the first repository after the restore");
