@@ -93,7 +93,7 @@ record PatchReports(RunOutput output, String baselineReport, String request, Con
         var tests = new TestChanges(patch);
         var weakening = tests.weakening();
         if (weakening.isEmpty()) {
-            weakening = RemovedFiles.first(patch, wholeBaseline());
+            weakening = RemovedFiles.first(patch, wholeBaseline()).or(() -> turn.changeOfCheckByPart(patch));
         }
         if (weakening.isPresent()) {
             output.weakening(weakening.get());

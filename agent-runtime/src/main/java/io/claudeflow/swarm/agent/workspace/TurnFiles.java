@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.workspace;
 import io.claudeflow.swarm.agent.artifact.ArchiveClient;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.workspace.check.Suspects;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.PatchWriter;
 import java.io.BufferedOutputStream;
@@ -47,6 +48,12 @@ public final class TurnFiles {
     /** The whole output of the latest failed check of the files that this step's model begins with. */
     public Optional<String> outputForModel() throws IOException {
         return work.getFailedCheck().isEmpty() ? Optional.empty() : outputOf(work.getFailedCheck());
+    }
+
+    /** Names a script of the check that a part changes. A part has no check of its own that would show the effect. It continues "the patch". */
+    Optional<String> changeOfCheckByPart(Changes patch) {
+        var check = work.getCheckOfPart();
+        return check.isEmpty() ? Optional.empty() : Suspects.changedScript(patch, check);
     }
 
     /** Writes the patch of each part that the merge has left out, such as {@code part-2.patch}. Returns false if there is no such part. */

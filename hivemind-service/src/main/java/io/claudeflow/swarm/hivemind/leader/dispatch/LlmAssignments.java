@@ -66,7 +66,9 @@ final class LlmAssignments {
                                 ? LlmSettings.TURNS_WITH_SHELL_AND_INPUTS
                                 : LlmSettings.TURNS))
                 .setOnlyRepeatable(task.spec().strategy() == Strategy.CONSENSUS);
-        if (Division.isMerge(task, step.path())) {
+        if (isPart) {
+            work.setCheckOfPart(task.spec().at(StepKey.BASELINE).script());
+        } else if (Division.isMerge(task, step.path())) {
             work.setMerge(MergeWork.newBuilder()
                     .addAllParts(Division.mergedParts(task))
                     .setSummaries(Division.summaries(task)));

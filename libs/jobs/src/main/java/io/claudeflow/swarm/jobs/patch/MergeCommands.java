@@ -56,7 +56,9 @@ public final class MergeCommands {
             listener.say("To finish the " + merge.name() + ", read the resolved files, and then run:");
         }
         if (!toStage.isEmpty()) {
-            listener.say(git + "add -- "
+            // Git reads these characters as a pattern even in quotes, and would then stage further files.
+            boolean hasPattern = toStage.stream().anyMatch(path -> path.matches("(?s):.*|.*[*?\\[\\\\].*"));
+            listener.say(git + (hasPattern ? "--literal-pathspecs " : "") + "add -- "
                     + Phrases.printable(toStage.stream().map(Phrases::quoted).collect(Collectors.joining(" "))));
         }
         if (merge.continues()) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -54,6 +55,18 @@ public record Suspects(Changes removal, Map<String, String> descriptions) {
             }
         }
         return suspects;
+    }
+
+    /** Describes a change of a file that the check's command runs, such as its script. The usual settings of checkers do not count. */
+    public static Optional<String> changedScript(Changes patch, String check) {
+        var named = new CheckSettings(check);
+        var usual = new CheckSettings("");
+        return patch.before()
+                .keySet()
+                .stream()
+                .filter(path -> named.coversFile(path) && !usual.coversFile(path))
+                .findFirst()
+                .map(Suspects::changesCheck);
     }
 
     private static LineDiff diff(Changes patch, String path) throws IOException {

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A merge, a rebase or a cherry-pick that has stopped in the repository around a folder of the user. Paths are relative to that folder, so those
@@ -132,6 +133,7 @@ public final class StoppedMerge {
         var contents = new GitBlobs(repository)
                 .read(paths.stream().flatMap(path -> stagesOf(path).values().stream()).map(Blob::id).toList());
         var withoutLines = notMergedByLines(paths);
+        var unreadable = withUnreadableMarkers(paths);
         var conflicts = new ArrayList<Conflict>();
         for (var path : paths) {
             var versions = new HashMap<Integer, FileVersion>();
@@ -144,8 +146,8 @@ public final class StoppedMerge {
             var file = FileVersion.of(repository.folder().resolve(path));
             if (!conflict.markers(file).isEmpty()) {
                 conflicts.add(conflict);
-            } else if (unmerged.contains(path) && (withoutLines.contains(path) || lacksMarkers(conflict))
-                    && isUntouched(path, file)) {
+            } else if (unmerged.contains(path) && (unreadable.contains(path)
+                    || (withoutLines.contains(path) || lacksMarkers(conflict)) && isUntouched(path, file))) {
                 conflicts.add(new Conflict(path, conflict.base(), conflict.ours(), conflict.theirs(), true));
             }
         }
@@ -163,11 +165,22 @@ public final class StoppedMerge {
                 || !Marker.hasLines(conflict.theirs());
     }
 
-    /** The files that {@code .gitattributes} declares binary, as many projects do with their lock files, or gives a driver that may write no markers. */
+    /** The files that {@code .gitattributes} declares binary, as many projects do with their lock files. */
     private Collection<String> notMergedByLines(List<String> paths) throws InterruptedException {
         var drivers = repository.attribute("merge", paths);
-        drivers.values().removeAll(List.of("unspecified", "set", "text", "union"));
+        drivers.values().retainAll(List.of("unset", "binary"));
         return drivers.keySet();
+    }
+
+    /** The files with a driver of their own, with short markers, or with another encoding. Their content cannot show whether they are resolved. */
+    private Collection<String> withUnreadableMarkers(List<String> paths) throws InterruptedException {
+        var drivers = repository.attribute("merge", paths);
+        drivers.values().removeAll(List.of("unspecified", "set", "unset", "text", "binary", "union"));
+        var sizes = repository.attribute("conflict-marker-size", paths);
+        sizes.values().removeIf(size -> !size.matches("0*[1-6]"));
+        var encodings = repository.attribute("working-tree-encoding", paths);
+        encodings.values().removeIf(name -> !name.matches("(?i)(UTF|UCS)-?(16|32|2|4).*"));
+        return Stream.of(drivers, sizes, encodings).flatMap(found -> found.keySet().stream()).toList();
     }
 
     /** Whether a file is still the version that git has left. Git applies the user's filters for the comparison, but would follow a link. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("NullAway.Init") // JUnit sets the folder.
 class StoppedMergeTest {
@@ -68,6 +69,15 @@ class StoppedMergeTest {
         assertEquals("base\n" + ours + "\n" + theirs + "\n",
                 ChangedTests.text(file.base()) + ChangedTests.text(file.ours()) + ChangedTests.text(file.theirs()));
         assertTrue(StoppedMerge.in(folder).isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"conflict-marker-size=5", "merge=partial"})
+    void aFileWhoseMarkersCannotBeReadIsUndecided(String attribute) throws IOException, InterruptedException {
+        repository("echo base > f; echo 'f " + attribute + "' > .gitattributes", "echo ours > f", "echo theirs > f",
+                "git config merge.partial.driver 'echo partial > %A; false'; ! git merge topic");
+
+        assertEquals(List.of("f?"), conflicts(folder));
     }
 
     @Test
