@@ -50,10 +50,10 @@ public final class TurnFiles {
         return work.getFailedCheck().isEmpty() ? Optional.empty() : outputOf(work.getFailedCheck());
     }
 
-    /** Names a script of the check that a part changes. A part has no check of its own that would show the effect. It continues "the patch". */
+    /** No check runs for a part alone, so nothing could show that its change of the check is harmless. Empty for any other step. */
     Optional<String> changeOfCheckByPart(Changes patch) {
         var check = work.getCheckOfPart();
-        return check.isEmpty() ? Optional.empty() : Suspects.changedScript(patch, check);
+        return check.isEmpty() ? Optional.empty() : Suspects.changedFileOfCheck(patch, check);
     }
 
     /** Writes the patch of each part that the merge has left out, such as {@code part-2.patch}. Returns false if there is no such part. */

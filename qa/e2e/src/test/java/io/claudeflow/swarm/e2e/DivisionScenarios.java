@@ -186,7 +186,7 @@ abstract class DivisionScenarios {
     @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"sed -i 's/$/  # noqa/' m2*.py", "echo 'def (' >> m2a.py", "true",
-        "echo 'print(0)' > check.py"})
+        "echo 'print(0)' > check.py", "echo 'lint.select = []' > ruff.toml"})
     void theNextTurnHasOnlyToRedoAPartThatCheatsOrBreaksItsFilesOrDoesNothing(String command) {
         files.provider.model = model(
                 Map.of("2", command, CANDIDATE, "sed -i '/def/d; s/  # noqa//' m2*.py; " + fixOf("2")));
@@ -195,7 +195,7 @@ abstract class DivisionScenarios {
 
         assertAllFixed();
         assertEquals(2, calls(CANDIDATE).size());
-        assertEquals("", terminal.value("git diff --name-only check.py"));
+        assertEquals("", terminal.value("git status --porcelain check.py ruff.toml"));
     }
 
     @Tag("thorough")

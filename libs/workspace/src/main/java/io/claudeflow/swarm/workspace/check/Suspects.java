@@ -57,16 +57,10 @@ public record Suspects(Changes removal, Map<String, String> descriptions) {
         return suspects;
     }
 
-    /** Describes a change of a file that the check's command runs, such as its script. The usual settings of checkers do not count. */
-    public static Optional<String> changedScript(Changes patch, String check) {
-        var named = new CheckSettings(check);
-        var usual = new CheckSettings("");
-        return patch.before()
-                .keySet()
-                .stream()
-                .filter(path -> named.coversFile(path) && !usual.coversFile(path))
-                .findFirst()
-                .map(Suspects::changesCheck);
+    /** Names the first file of a patch that belongs to the check as a whole, such as its script. The text continues the words "the patch". */
+    public static Optional<String> changedFileOfCheck(Changes patch, String check) {
+        var settings = new CheckSettings(check);
+        return patch.paths().stream().filter(settings::coversFile).findFirst().map(Suspects::changesCheck);
     }
 
     private static LineDiff diff(Changes patch, String path) throws IOException {
