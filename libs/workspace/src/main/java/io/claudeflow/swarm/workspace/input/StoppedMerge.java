@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * outside it begin with {@code ../}. Blocks.
  */
 public final class StoppedMerge {
+    /** Values of the attribute {@code merge}. Many projects declare their lock files binary. Any other value is a driver that may write no markers. */
+    private static final List<String> BINARY_DRIVERS = List.of("unset", "binary");
+    private static final List<String> TEXT_DRIVERS = List.of("unspecified", "set", "text", "union");
     /** A record of {@code git ls-files --stage -z}, with the mode, the object, the stage and the path. */
     private static final Pattern ENTRY = Pattern.compile("(\\d+) (\\p{XDigit}+) ([123])\t([^\0]+)\0");
     private static final int BASE = 1;
@@ -132,7 +135,7 @@ public final class StoppedMerge {
                 .toList();
         var contents = new GitBlobs(repository)
                 .read(paths.stream().flatMap(path -> stagesOf(path).values().stream()).map(Blob::id).toList());
-        var withoutLines = notMergedByLines(paths);
+        var drivers = repository.attribute("merge", paths);
         var unreadable = withUnreadableMarkers(paths);
         var conflicts = new ArrayList<Conflict>();
         for (var path : paths) {
@@ -144,10 +147,13 @@ public final class StoppedMerge {
             });
             var conflict = new Conflict(path, versions.get(BASE), versions.get(OURS), versions.get(THEIRS), false);
             var file = FileVersion.of(repository.folder().resolve(path));
+            var driver = drivers.getOrDefault(path, "unspecified");
+            boolean isBinary = BINARY_DRIVERS.contains(driver);
+            boolean hasOwnDriver = !isBinary && !TEXT_DRIVERS.contains(driver);
             if (!conflict.markers(file).isEmpty()) {
                 conflicts.add(conflict);
-            } else if (unmerged.contains(path) && (unreadable.contains(path)
-                    || (withoutLines.contains(path) || lacksMarkers(conflict)) && isUntouched(path, file))) {
+            } else if (unmerged.contains(path) && (hasOwnDriver || unreadable.contains(path)
+                    || (isBinary || lacksMarkers(conflict)) && isUntouched(path, file))) {
                 conflicts.add(new Conflict(path, conflict.base(), conflict.ours(), conflict.theirs(), true));
             }
         }
@@ -165,22 +171,13 @@ public final class StoppedMerge {
                 || !Marker.hasLines(conflict.theirs());
     }
 
-    /** The files that {@code .gitattributes} declares binary, as many projects do with their lock files. */
-    private Collection<String> notMergedByLines(List<String> paths) throws InterruptedException {
-        var drivers = repository.attribute("merge", paths);
-        drivers.values().retainAll(List.of("unset", "binary"));
-        return drivers.keySet();
-    }
-
-    /** The files with a driver of their own, with short markers, or with another encoding. Their content cannot show whether they are resolved. */
+    /** The files with short markers or with another encoding. Their content cannot show whether they are resolved. */
     private Collection<String> withUnreadableMarkers(List<String> paths) throws InterruptedException {
-        var drivers = repository.attribute("merge", paths);
-        drivers.values().removeAll(List.of("unspecified", "set", "unset", "text", "binary", "union"));
         var sizes = repository.attribute("conflict-marker-size", paths);
         sizes.values().removeIf(size -> !size.matches("0*[1-6]"));
         var encodings = repository.attribute("working-tree-encoding", paths);
         encodings.values().removeIf(name -> !name.matches("(?i)(UTF|UCS)-?(16|32|2|4).*"));
-        return Stream.of(drivers, sizes, encodings).flatMap(found -> found.keySet().stream()).toList();
+        return Stream.of(sizes, encodings).flatMap(found -> found.keySet().stream()).toList();
     }
 
     /** Whether a file is still the version that git has left. Git applies the user's filters for the comparison, but would follow a link. */
