@@ -38,6 +38,7 @@ public final class Book implements Closeable {
     private final List<String> warnings = new ArrayList<>();
     private @Nullable String loss;
     private boolean toCheck;
+    private TableRules rules;
 
     /**
      * The messages of an update.
@@ -60,11 +61,12 @@ public final class Book implements Closeable {
     private Book(XlsxFile file, Written written) {
         this.file = file;
         this.written = written;
+        rules = written.rules();
         written.sheets().forEach(sheet -> FoundSheet.in(file, sheet).ifPresent(one -> found.put(sheet.tab(), one)));
     }
 
     public static Book blank() {
-        return new Book(XlsxFile.blank(), new Written(List.of()));
+        return new Book(XlsxFile.blank(), new Written(List.of(), TableRules.NONE));
     }
 
     /** @param heap how many bytes of the heap the workbook may take */
@@ -156,6 +158,41 @@ public final class Book implements Closeable {
         return cells;
     }
 
+    /** Returns the answers that the sheets show for the items with other contents than these. */
+    public List<EarlierAnswer> answersExcept(Set<String> contents) {
+        var answers = new LinkedHashMap<Integer, EarlierAnswer.Builder>();
+        for (var sheet : found.values()) {
+            for (int at = 0; sheet.written().takesEdits() && at < sheet.written().rows().size(); at++) {
+                var row = sheet.written().rows().get(at);
+                var content = row.subject().content();
+                if (sheet.rowPlace(at) < 0 || !row.answered() || content.isEmpty() || contents.contains(content)) {
+                    continue;
+                }
+                int recorded = at;
+                var answer = answers.computeIfAbsent(row.owner(),
+                        _ -> new EarlierAnswer.Builder(sheet.item(recorded), content));
+                var cells = sheet.grid().row(sheet.rowPlace(at));
+                for (int column = 0; column < sheet.written().columns().size(); column++) {
+                    var own = sheet.written().columns().get(column);
+                    int place = sheet.columnPlace(column);
+                    if (place >= 0 && own.isConfirmable()) {
+                        answer.add(row.subject(), own.path(), dated(cells.value(place), cells.style(place)));
+                    }
+                }
+            }
+        }
+        return answers.values().stream().map(EarlierAnswer.Builder::build).toList();
+    }
+
+    public TableRules rules() {
+        return rules;
+    }
+
+    /** Replaces the rules that the workbook keeps. */
+    public void keep(TableRules others) {
+        rules = others;
+    }
+
     private Value dated(Value value, int style) {
         return value.kind() != Value.Kind.NUMBER
                 ? value
@@ -197,7 +234,7 @@ public final class Book implements Closeable {
                 warnings.addAll(events.sentences(sheet.grid().name(), true));
             }
         });
-        WrittenSheet.write(new Written(List.copyOf(updated.values())), file);
+        WrittenSheet.write(new Written(List.copyOf(updated.values()), rules), file);
         file.write(out);
         return new Report(notices, warnings,
                 file.isSignedOrTracked() ? "its signature or its tracked changes no longer fit" : loss, toCheck);

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * What the swarm has written into a workbook. It is a stored format, which {@link WrittenSheet} keeps in that workbook. It has no value of a cell, but
  * only digests, because people delete cells before they pass a workbook on.
  */
-record Written(List<Sheet> sheets) {
+record Written(List<Sheet> sheets, TableRules rules) {
     /**
      * @param tab as in {@link Draft}
      * @param name the name that the sheet had at the last update

@@ -29,7 +29,8 @@ import java.util.zip.GZIPOutputStream;
  */
 final class WrittenSheet {
     private static final String FORMAT = "The swarm records here what it has written, so that it can keep your changes. Format ";
-    private static final String VERSION = "2";
+    private static final String VERSION = "3";
+    private static final String VERSION_WITHOUT_RULES = "2";
     /** Format 1 has the values themselves, the names of the items, and the JSON of the elements. */
     private static final String VERSION_WITH_VALUES = "1";
     private static final int CELL_CHARS = 32_000;
@@ -52,11 +53,15 @@ final class WrittenSheet {
             throw damaged(new IOException("the first cell is another"));
         }
         boolean hasValues = lines.getFirst().equals(FORMAT + VERSION_WITH_VALUES);
-        if (!hasValues && !lines.getFirst().equals(FORMAT + VERSION)) {
+        boolean hasRules = lines.getFirst().equals(FORMAT + VERSION);
+        if (!hasValues && !hasRules && !lines.getFirst().equals(FORMAT + VERSION_WITHOUT_RULES)) {
             throw new NotUpdatableException("it was written by a later release");
         }
         try (var in = counted(file, lines.stream().skip(1).collect(Collectors.joining()))) {
-            var written = reader(file, hasValues).readValue(in, Written.class);
+            var reader = reader(file, hasValues);
+            var written = hasRules
+                    ? reader.readValue(in, Written.class)
+                    : new Written(reader.readValue(in, WrittenWithoutRules.class).sheets(), TableRules.NONE);
             // The checksum is at the end.
             in.transferTo(OutputStream.nullOutputStream());
             return written;
@@ -122,6 +127,8 @@ final class WrittenSheet {
                 .disable(JsonParser.Feature.AUTO_CLOSE_SOURCE)
                 .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
     }
+
+    private record WrittenWithoutRules(List<Written.Sheet> sheets) {}
 
     private record SubjectWithValues(String item, String content, String element, List<Integer> occurrences) {}
 }

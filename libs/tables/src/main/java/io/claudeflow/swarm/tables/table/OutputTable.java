@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.tables.table;
 
+import io.claudeflow.swarm.tables.book.TableRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,11 +17,18 @@ import java.util.stream.Stream;
  * @param origins one for each row
  * @param paths for each of the {@code fields} that comes from the answers, the JSON pointer of its values, with a star in place of each index of an array
  * @param tabs the sheets that a workbook gets; empty: it gets this table as it is
+ * @param rules the rules with which the sums were checked, which a workbook keeps
  */
 public record OutputTable(List<String> headings, List<String> fields, List<List<JsonCells.Cell>> rows, int inputColumns,
-        boolean semicolons, List<Origin> origins, Map<String, String> paths, List<Tab> tabs) {
+        boolean semicolons, List<Origin> origins, Map<String, String> paths, List<Tab> tabs, TableRules rules) {
     /** The name of a workbook's first sheet. */
     public static final String FIRST_TAB = "Answers";
+
+    /** For a table without rules. */
+    public OutputTable(List<String> headings, List<String> fields, List<List<JsonCells.Cell>> rows, int inputColumns,
+            boolean semicolons, List<Origin> origins, Map<String, String> paths, List<Tab> tabs) {
+        this(headings, fields, rows, inputColumns, semicolons, origins, paths, tabs, TableRules.NONE);
+    }
 
     /** For a table without answers. */
     public OutputTable(List<String> headings, List<String> fields, List<List<JsonCells.Cell>> rows, int inputColumns,

@@ -31,6 +31,7 @@ public enum TableFormat {
             case CSV -> writeCsv(table, out);
             case XLSX -> {
                 try (var book = Book.blank()) {
+                    book.keep(table.rules());
                     book.write(WorkbookDrafts.of(table), StoreState.COMPLETE, out).warnings().forEach(warnings);
                 }
             }

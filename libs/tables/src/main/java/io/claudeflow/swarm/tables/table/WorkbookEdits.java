@@ -3,8 +3,6 @@ package io.claudeflow.swarm.tables.table;
 import io.claudeflow.swarm.tables.book.Book;
 import io.claudeflow.swarm.tables.book.Subject;
 import io.claudeflow.swarm.tables.xlsx.Value;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,27 +15,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads what people have corrected or confirmed in a workbook of the swarm. */
-public final class WorkbookEdits {
+final class WorkbookEdits {
     private static final int NAMED = 5;
 
     private WorkbookEdits() {}
 
-    /**
-     * Returns each edit until a table with its value as a confirmed one has been written into the workbook. A file that is absent or cannot be
-     * updated has none, and writing the table says why.
-     *
-     * @param heap how many bytes the workbook may take
-     * @param elements returns the elements of the present answers for some contents, each as one line of JSON. The workbook has only digests of
-     *        elements, so an edit of any other element stays in the workbook until an answer has that element
-     */
-    public static List<CellEdit> read(Path file, long heap, Function<Set<String>, Set<String>> elements,
-            Consumer<String> warnings) {
-        List<CellEdit> edits;
-        try (var book = Book.open(file, heap)) {
-            edits = distinct(withoutOmissions(book, book.edits(warnings), warnings), warnings);
-        } catch (IOException | RuntimeException notOurs) {
-            return List.of();
-        }
+    /** The edits have the digests of their elements in place of their JSON. */
+    static List<CellEdit> of(Book book, Consumer<String> warnings) {
+        return distinct(withoutOmissions(book, book.edits(warnings), warnings), warnings);
+    }
+
+    /** Replaces the digests of elements with their JSON, and leaves out the edits of elements that no answer has. */
+    static List<CellEdit> withElements(List<CellEdit> edits, Function<Set<String>, Set<String>> elements) {
         var contents = edits.stream()
                 .filter(edit -> !edit.element().isEmpty())
                 .map(CellEdit::content)

@@ -182,7 +182,8 @@ abstract class WorkbookFixture {
     }
 
     List<String> edits() {
-        return WorkbookEdits.read(file, HEAP, _ -> Set.of(), _ -> {})
+        return EarlierWorkbook.read(file, HEAP, Set.of(), _ -> Set.of(), _ -> {})
+                .edits()
                 .stream()
                 .map(edit -> edit.item() + edit.path() + "=" + edit.value().text())
                 .toList();

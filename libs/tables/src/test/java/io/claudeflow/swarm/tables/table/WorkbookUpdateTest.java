@@ -99,7 +99,8 @@ class WorkbookUpdateTest extends WorkbookFixture {
         edit(sheet -> cell(sheet, "D3").setCellValue("pin"));
         var nut = "{\"part\":\"nut\"}";
         assertEquals("10785e843c8c", Subject.digests(nut), "the digest of an element is a stored format");
-        assertEquals(nut, WorkbookEdits.read(file, HEAP, _ -> Set.of(nut), _ -> {}).getFirst().element());
+        assertEquals(nut,
+                EarlierWorkbook.read(file, HEAP, Set.of(), _ -> Set.of(nut), _ -> {}).edits().getFirst().element());
         assertEquals(List.of(), edits(), "the edit waits for an answer that has its element");
     }
 

@@ -6,15 +6,13 @@ import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.book.StoreState;
-import io.claudeflow.swarm.tables.table.CellEdit;
+import io.claudeflow.swarm.tables.table.EarlierWorkbook;
 import io.claudeflow.swarm.tables.table.OutputTable;
 import io.claudeflow.swarm.tables.table.TableFormat;
-import io.claudeflow.swarm.tables.table.WorkbookEdits;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -76,15 +74,17 @@ public record TableFile(Path path, boolean replaces, Predicate<String> redone) {
     }
 
     /**
-     * Returns what people have corrected or confirmed in the file, if it is a workbook that {@link #write} will update.
+     * Returns the edits, the earlier answers and the rules of the file, if it is a workbook that {@link #write} will update.
      *
-     * @param elements as for {@link WorkbookEdits#read}
+     * @param contents as for {@link EarlierWorkbook#read}
+     * @param elements as for {@link EarlierWorkbook#read}
      */
-    public List<CellEdit> edits(Function<Set<String>, Set<String>> elements, Listener listener) {
+    public EarlierWorkbook earlier(Set<String> contents, Function<Set<String>, Set<String>> elements,
+            Listener listener) {
         return replaces && isWorkbook()
-                ? WorkbookEdits.read(path, TableSave.heapForAWorkbook(), elements,
+                ? EarlierWorkbook.read(path, TableSave.heapForAWorkbook(), contents, elements,
                         warning -> listener.warn(Phrases.printable(warning)))
-                : List.of();
+                : EarlierWorkbook.NONE;
     }
 
     /**

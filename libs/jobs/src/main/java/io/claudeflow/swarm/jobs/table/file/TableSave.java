@@ -96,6 +96,7 @@ final class TableSave {
 
     private void update(StoreState store) throws IOException {
         try (var book = Book.open(target, heapForAWorkbook()); var out = open()) {
+            book.keep(table.rules());
             var report = book.write(WorkbookDrafts.of(table), store, out);
             notices.addAll(report.notices());
             warnings.addAll(report.warnings());

@@ -13,6 +13,7 @@ import io.claudeflow.swarm.jobs.table.marks.UnreadMarks;
 import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredField;
+import io.claudeflow.swarm.tables.table.EarlierWorkbook;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class ResultLoader {
         if (task.resource() != null && TaskEnd.of(task.resource()).isPresent()) {
             corrections.findContents();
         }
-        corrections.applyAndMark();
+        corrections.applyAndMark(EarlierWorkbook.NONE);
         return results;
     }
 

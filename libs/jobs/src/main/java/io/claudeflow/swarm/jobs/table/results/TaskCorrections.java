@@ -34,6 +34,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
 import io.claudeflow.swarm.tables.table.CellEdit;
+import io.claudeflow.swarm.tables.table.EarlierWorkbook;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,8 +119,12 @@ public final class TaskCorrections {
         }
     }
 
-    /** Reads and applies the submitter's corrections, and then updates the marks that depend on the whole table. */
-    void applyAndMark() throws InterruptedException {
+    /**
+     * Reads and applies the submitter's corrections, and then updates the marks that depend on the whole table.
+     *
+     * @param earlier what the workbook that gets the table has from earlier runs
+     */
+    void applyAndMark(EarlierWorkbook earlier) throws InterruptedException {
         var runs = results.runs();
         var stored = read(task, runs, memory, warnings);
         apply(stored);

@@ -15,13 +15,16 @@ import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.marks.CorrectedRun;
 import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
+import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.table.CellEdit;
+import io.claudeflow.swarm.tables.table.EarlierWorkbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the runs of a task from the hive-mind, and their whole results from the shared memory. */
@@ -54,16 +57,18 @@ public final class TaskRuns {
             Listener listener) throws InterruptedException {
         var runs = results.runs();
         var corrections = new TaskCorrections(task, results, memory, listener::warn);
+        var earlier = EarlierWorkbook.NONE;
         if (file != null && file.isWorkbook()) {
             corrections.findAllContents();
-            var edits = file.edits(contents -> WorkbookRuns.elements(runs, contents), listener);
-            if (!storeEdits(corrections, edits, task, api, listener)) {
+            earlier = file.earlier(runs.stream().map(RunContents::of).collect(Collectors.toSet()),
+                    contents -> WorkbookRuns.elements(runs, contents), listener);
+            if (!storeEdits(corrections, earlier.edits(), task, api, listener)) {
                 for (int at = 0; at < runs.size(); at++) {
                     StoredRuns.changed(runs, at, ((ObjectNode) runs.get(at)).put(UNSTORED, true));
                 }
             }
         }
-        corrections.applyAndMark();
+        corrections.applyAndMark(earlier);
         corrections.summary().forEach(listener::say);
     }
 
