@@ -50,19 +50,26 @@ public final class Conversion {
      */
     public record Section(String file, int page, Span text, boolean picture, @Nullable Span source) {}
 
-    /** @param error a sentence that names the file and the cause; null: it was converted */
+    /**
+     * @param error a sentence that names the file and the cause; null: it was converted
+     * @param invoice whether {@link Job#PDF_CHECK} has found the XML of an electronic invoice
+     */
     public record Reply(@Nullable String error, String mediaType, int pages, List<Section> sections,
-            List<String> warnings) {
+            List<String> warnings, boolean invoice) {
         public static Reply of(String mediaType, int pages, List<String> warnings) {
-            return new Reply(null, mediaType, pages, List.of(), warnings);
+            return new Reply(null, mediaType, pages, List.of(), warnings, false);
+        }
+
+        public static Reply ofPdf(int pages, boolean invoice) {
+            return new Reply(null, Document.PDF, pages, List.of(), List.of(), invoice);
         }
 
         public static Reply of(String mediaType, List<Section> sections, List<String> warnings) {
-            return new Reply(null, mediaType, sections.size(), sections, warnings);
+            return new Reply(null, mediaType, sections.size(), sections, warnings, false);
         }
 
         public static Reply failed(String error) {
-            return new Reply(error, "", 0, List.of(), List.of());
+            return new Reply(error, "", 0, List.of(), List.of(), false);
         }
     }
 

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The result of one conversion. Its file has no name on the disk, so that it is gone when the agent is killed. One thread. */
@@ -67,10 +69,22 @@ final class Converted implements Closeable {
 
     /** The sections as a model gets them, with a line that names each file and each page. */
     List<Document.Page> pages() throws IOException {
+        return pages(_ -> true);
+    }
+
+    /** Returns the text that a model gets of some of the sections. */
+    String text(Predicate<Passage> included) throws IOException {
+        return pages(included).stream().map(Document.Page::text).collect(Collectors.joining());
+    }
+
+    private List<Document.Page> pages(Predicate<Passage> included) throws IOException {
         var passages = passages();
         var pages = new ArrayList<Document.Page>();
         for (int at = 0; at < passages.size(); at++) {
             var passage = passages.get(at);
+            if (!included.test(passage)) {
+                continue;
+            }
             var source = reply.sections().get(at).source();
             var picture = source == null ? null : new Document.Image(passage.file(), passage.page(), source);
             boolean numbered = passage.page() > 1 || at + 1 < passages.size() && passages.get(at + 1).page() > 1;
@@ -78,7 +92,7 @@ final class Converted implements Closeable {
                     + (picture != null
                             ? "[See the attached picture of " + picture.label() + ".]\n"
                             : numbered ? "[Page " + passage.page() + "]\n" : "");
-            pages.add(new Document.Page((at == 0 ? "" : "\n\n") + heading + passage.text(), picture,
+            pages.add(new Document.Page((at == 0 ? "" : "\n\n") + heading + InvoiceData.forModel(passage), picture,
                     !passage.picture() && !passage.text().isBlank()));
         }
         return pages;

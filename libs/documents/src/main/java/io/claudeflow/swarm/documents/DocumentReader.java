@@ -62,17 +62,30 @@ public final class DocumentReader implements Closeable {
         result.reply().warnings().forEach(warnings);
         var shortName = name.substring(name.lastIndexOf('/') + 1);
         if (job != Conversion.Job.SECTIONS) {
-            return new Document.Attachment(shortName, result.reply().mediaType(), result.file(),
+            var whole = new Document.Attachment(shortName, result.reply().mediaType(), result.file(),
                     "attachment-" + file.digest(), result.reply().pages());
+            return result.reply().invoice() ? withInvoiceData(whole, name, file) : whole;
         }
         if (result.reply().sections().stream().allMatch(section -> section.source() == null)) {
             reserve(result.textBytes() + options.otherBytes());
-            return new Document.Text(result.pages().stream().map(Document.Page::text).collect(Collectors.joining()));
+            return new Document.Text(result.text(_ -> true));
         }
         release();
         reservation = DocumentMemory.reserveBesidePictures(result.textBytes() + options.otherBytes(), wanted);
         illustrated = result;
         return new Document.Pages(shortName, file.digest(), result.pages());
+    }
+
+    /** Providers do not read the files that are attached to a PDF. */
+    private Document.Attachment withInvoiceData(Document.Attachment pdf, String name, FileVersion file) {
+        try {
+            return new Document.Attachment(pdf.name(),
+                    pdf.text() + convert(Conversion.Job.SECTIONS, name, file).text(InvoiceData::isIn), pdf.media(),
+                    pdf.pages(), pdf.optional());
+        } catch (IOException onlyForTheProvider) {
+            // The lookup reports that the item was not checked.
+            return pdf;
+        }
     }
 
     /**
@@ -91,7 +104,7 @@ public final class DocumentReader implements Closeable {
         var passages = result.passages();
         if (kind != DocumentKind.PDF || !options.takesPdf()) {
             result.reply().warnings().stream().filter(Gaps::isGap).forEach(warnings);
-        } else if (passages.stream().anyMatch(passage -> !passage.file().isEmpty())) {
+        } else if (passages.stream().anyMatch(passage -> !passage.file().isEmpty() && !InvoiceData.isIn(passage))) {
             warnings.accept(
                     Gaps.possible("the provider got the PDF itself, and may not have read the files attached to it"));
         }
@@ -100,7 +113,7 @@ public final class DocumentReader implements Closeable {
 
     /**
      * Returns the SHA-256 of the text that a model gets of a file, apart from the width of its blanks. Empty: the model gets the file's own bytes. It
-     * holds no memory afterwards.
+     * holds no memory afterwards. The data of an electronic invoice do not count, because the lookup compares any answer with them.
      */
     public String textDigest(String name, FileVersion file, Options options) throws IOException {
         var kind = DocumentKind.of(name, file);
@@ -117,7 +130,7 @@ public final class DocumentReader implements Closeable {
             } else {
                 var result = convert(Conversion.Job.SECTIONS, name, file);
                 reserveOnce(result.textBytes());
-                text = result.pages().stream().map(Document.Page::text).collect(Collectors.joining());
+                text = result.text(passage -> !InvoiceData.isIn(passage));
             }
             return Sha256.hex(text.replaceAll("\\s+", " "));
         } finally {

@@ -35,9 +35,9 @@ record SourceVerdict(ItemSources sources, String warning) {
      * @param pictures whether the model may have read a value in a picture
      */
     static SourceVerdict of(Lookup lookup, String noun, boolean pictures) {
-        var openDates = new LinkedHashMap<String, String>();
-        lookup.openDates().forEach(pointer -> openDates.put(pointer, DateOrder.OPEN));
-        return withoutDoubts(lookup, noun, pictures).with(new Doubts(List.of(), openDates), noun);
+        var doubts = new LinkedHashMap<>(lookup.doubts());
+        lookup.openDates().forEach(pointer -> doubts.put(pointer, DateOrder.OPEN));
+        return withoutDoubts(lookup, noun, pictures).with(new Doubts(List.of(), doubts), noun);
     }
 
     private static SourceVerdict withoutDoubts(Lookup lookup, String noun, boolean pictures) {

@@ -19,7 +19,7 @@ final class Converter {
         try {
             return switch (request.job()) {
                 case SECTIONS, UNCHANGED_SECTIONS, CHANGED_SECTIONS, MISREAD_SECTIONS -> readSections(request, folder);
-                case PDF_CHECK -> Conversion.Reply.of(Document.PDF, PdfFiles.prepare(input, output), warnings);
+                case PDF_CHECK -> PdfFiles.prepare(input, output);
                 case PDF_PAGES -> {
                     PdfFiles.copyPages(input, request.pages().getFirst(), request.pages().getLast() + 1, output);
                     yield Conversion.Reply.of(Document.PDF, request.pages().size(), warnings);

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert;
 
+import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.PageNumbers;
 import io.claudeflow.swarm.documents.Passage;
@@ -48,14 +49,14 @@ final class PdfFiles {
         }
     }
 
-    /** Returns the number of pages. It writes the output only for an encrypted PDF, which Anthropic refuses even if it opens without a password. */
-    static int prepare(Path file, Path output) throws IOException {
+    /** Counts the pages. It writes the output only for an encrypted PDF, which Anthropic refuses even if it opens without a password. */
+    static Conversion.Reply prepare(Path file, Path output) throws IOException {
         try (var pdf = open(file)) {
             if (pdf.isEncrypted()) {
                 pdf.setAllSecurityToBeRemoved(true);
                 pdf.save(output.toFile());
             }
-            return pdf.getNumberOfPages();
+            return Conversion.Reply.ofPdf(pdf.getNumberOfPages(), PdfText.hasInvoiceData(pdf));
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -24,9 +25,7 @@ import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationFileAttachme
 
 /** Adds the pages of a PDF to the output, and says what a model does not get of them. */
 final class PdfText {
-    /** An electronic invoice repeats its pages as XML, and Acrobat attaches its own settings. */
-    private static final Pattern REDUNDANT_FILE = Pattern
-            .compile("(?is)(factur-x|zugferd-invoice|xrechnung|order-x|ubl-invoice[-.\\d]*)\\.xml|.*\\.joboptions");
+    private static final String ACROBAT_SETTINGS = ".joboptions";
     /** Many shops write their invoices with this library, which hides its name in each. */
     private static final Pattern LIBRARY_MARK = Pattern.compile("Powered\\s+by\\s+TCPDF\\s+\\(www\\.tcpdf\\.org\\)");
     private static final Pattern WORD = Pattern.compile("\\p{L}++|\\p{N}[\\p{N}.,]*+(?<![.,])|\\p{N}++");
@@ -80,8 +79,39 @@ final class PdfText {
                         && PageContent.isLittle(page.text());
                 output.add(new Passage(label, at + 1, page.text(), scan), rendered ? source : null);
             }
-            attach(pdf, attachments);
+            for (var attached : attachedFiles(pdf)) {
+                var name = Objects.requireNonNullElse(attached.getFilename(), "");
+                if (InvoiceXml.hasName(name)) {
+                    readInvoice(label, attached, pages, output, warnings);
+                } else if (!name.toLowerCase(Locale.ROOT).endsWith(ACROBAT_SETTINGS)) {
+                    try (var in = attached.getEmbeddedFile().createInputStream()) {
+                        var _ = attachments.add(name, in);
+                    }
+                }
+            }
         }
+    }
+
+    static boolean hasInvoiceData(PDDocument pdf) {
+        try {
+            return attachedFiles(pdf).stream()
+                    .anyMatch(file -> InvoiceXml.hasName(Objects.requireNonNullElse(file.getFilename(), "")));
+        } catch (IOException damaged) {
+            // A provider may still be able to read the pages.
+            return false;
+        }
+    }
+
+    private static void readInvoice(String label, PDComplexFileSpecification file, List<PageContent> pages,
+            SectionWriter output, Findings warnings) throws IOException {
+        String data;
+        try (var in = file.getEmbeddedFile().createInputStream()) {
+            data = InvoiceXml.read(in, pages.stream().map(PageContent::text).toList());
+        } catch (IOException e) {
+            warnings.accept(Gaps.certain(UnreadableException.explain(file.getFilename(), e)));
+            return;
+        }
+        output.add(new Passage((label.isEmpty() ? "" : label + "/") + file.getFilename(), 0, data, false), null);
     }
 
     private static List<PageContent> pages(PDDocument pdf) throws IOException {
@@ -123,7 +153,7 @@ final class PdfText {
                 .toList();
     }
 
-    private static void attach(PDDocument pdf, Attachments attachments) throws IOException {
+    private static List<PDComplexFileSpecification> attachedFiles(PDDocument pdf) throws IOException {
         var files = new ArrayList<PDComplexFileSpecification>();
         var names = pdf.getDocumentCatalog().getNames();
         if (names != null && names.getEmbeddedFiles() != null) {
@@ -138,15 +168,8 @@ final class PdfText {
             }
         }
         var seen = new HashSet<COSStream>();
-        for (var file : files) {
-            var name = Objects.requireNonNullElse(file.getFilename(), "");
-            var content = file.getEmbeddedFile();
-            if (content != null && seen.add(content.getCOSObject()) && !REDUNDANT_FILE.matcher(name).matches()) {
-                try (var in = content.createInputStream()) {
-                    var _ = attachments.add(name, in);
-                }
-            }
-        }
+        files.removeIf(file -> file.getEmbeddedFile() == null || !seen.add(file.getEmbeddedFile().getCOSObject()));
+        return files;
     }
 
     private static void collect(PDNameTreeNode<PDComplexFileSpecification> node, List<PDComplexFileSpecification> files)

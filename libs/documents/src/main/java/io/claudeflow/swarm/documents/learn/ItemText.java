@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.learn;
 
+import io.claudeflow.swarm.documents.InvoiceData;
 import io.claudeflow.swarm.documents.Passage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -12,7 +13,8 @@ public final class ItemText {
     private ItemText() {}
 
     /** Of a longer text, it keeps the first three quarters and the last quarter of so many bytes. Senders and totals stand there. */
-    public static String of(List<Passage> passages, int maxBytes) {
+    public static String of(List<Passage> all, int maxBytes) {
+        var passages = all.stream().filter(passage -> !InvoiceData.isIn(passage)).toList();
         var head = new StringBuilder();
         var tail = new StringBuilder();
         for (int at = 0; at < passages.size() && head.length() <= maxBytes; at++) {

@@ -19,17 +19,19 @@ import java.util.stream.Stream;
  * named by their JSON pointers, in the order of the answer.
  *
  * @param missing the values that were looked up and are not in the text
+ * @param doubts the reasons for those of the missing values that the text has, but at a place that does not count
  * @param openDates those of the found values that are only one of two readings of a date such as 06/10/2026
  * @param emptyAnswer whether the answer has nothing but nulls and blank strings
  */
-public record Lookup(Map<String, Place> found, List<String> missing, List<String> openDates, boolean emptyAnswer) {
+public record Lookup(Map<String, Place> found, List<String> missing, Map<String, String> doubts, List<String> openDates,
+        boolean emptyAnswer) {
     /** A part of a schema in which this keyword is false is not looked up. */
     public static final String KEYWORD = "x-source";
     private static final Pattern SHARED_DOMAIN = Pattern.compile("\\{([^{}@\\n]{1,300}+)}@([\\w.-]{1,100}+)");
 
     /** @param schema the JSON Schema of the answer, or a missing node */
     public static Lookup inDocument(JsonNode answer, JsonNode schema, List<Passage> passages) {
-        return in(answer, schema, Section.of(passages));
+        return in(answer, schema, Section.of(passages), passages);
     }
 
     /**
@@ -41,7 +43,7 @@ public record Lookup(Map<String, Place> found, List<String> missing, List<String
         row.forEachEntry((column, cell) -> leaves(cell).forEach(leaf -> sections.add(
                 new Section(sections.size(), new Passage("", 0, mask.apply(text(leaf)), false), mask.apply(column),
                         leaf.isNumber()))));
-        return in(answer, schema, sections);
+        return in(answer, schema, sections, List.of());
     }
 
     private static Stream<JsonNode> leaves(JsonNode cell) {
@@ -54,29 +56,37 @@ public record Lookup(Map<String, Place> found, List<String> missing, List<String
                 : cell.asText("");
     }
 
-    private static Lookup in(JsonNode answer, JsonNode schema, List<Section> sections) {
+    /** @param passages those of the document, which may have the data of an electronic invoice beside the sections */
+    private static Lookup in(JsonNode answer, JsonNode schema, List<Section> sections, List<Passage> passages) {
         var values = AnswerValues.of(answer, schema);
         var hits = search(values, sections);
+        var invoice = new InvoiceLookup(values, passages, sections);
         var anchors = anchors(values, hits);
+        var copies = copies(values);
         var found = new LinkedHashMap<String, Place>();
         var missing = new ArrayList<String>();
-        var copies = copies(values);
+        var doubts = new LinkedHashMap<String, String>();
+        var openDates = new ArrayList<String>();
         for (var value : values) {
             long position = hits.nearest(anchors.getOrDefault(value.element(), List.of()), 0)
                     .map(Hits.Hit::position)
                     .orElse(0L);
-            hits.nearest(value.terms(), position)
-                    .filter(_ -> hits.count(value.terms()) >= copies.getOrDefault(value.element(), 1))
+            int copy = copies.getOrDefault(value.element(), 1);
+            var onPage = hits.nearest(value.terms(), position).filter(_ -> hits.count(value.terms()) >= copy);
+            var inXml = invoice.find(value).filter(_ -> copy == 1);
+            var doubt = onPage.flatMap(_ -> invoice.doubt(value));
+            doubt.ifPresent(reason -> doubts.put(value.pointer(), reason));
+            onPage.or(() -> inXml)
+                    .filter(_ -> doubt.isEmpty())
                     .ifPresentOrElse(
                             hit -> found.put(value.pointer(), hit.section().place(hit.line(), hit.start(), hit.end())),
                             () -> missing.add(value.pointer()));
+            if (found.containsKey(value.pointer()) && inXml.isEmpty() && hits.isOpenDate(value.terms())) {
+                openDates.add(value.pointer());
+            }
         }
-        var openDates = values.stream()
-                .filter(value -> found.containsKey(value.pointer()) && hits.isOpenDate(value.terms()))
-                .map(AnswerValues.Value::pointer)
-                .toList();
-        return new Lookup(Collections.unmodifiableMap(found), List.copyOf(missing), openDates,
-                AnswerValues.isEmpty(answer));
+        return new Lookup(Collections.unmodifiableMap(found), List.copyOf(missing), Collections.unmodifiableMap(doubts),
+                List.copyOf(openDates), AnswerValues.isEmpty(answer));
     }
 
     static Hits search(List<AnswerValues.Value> values, List<Section> sections) {

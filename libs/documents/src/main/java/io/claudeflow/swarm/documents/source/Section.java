@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.source;
 
+import io.claudeflow.swarm.documents.InvoiceData;
 import io.claudeflow.swarm.documents.Passage;
 import java.util.BitSet;
 import java.util.List;
@@ -43,8 +44,10 @@ final class Section {
                 passage.page() == 0 && column.isEmpty() ? withCells(passage.text()) : passage.text());
     }
 
+    /** Leaves out the data of an electronic invoice, which repeat its pages. */
     static List<Section> of(List<Passage> passages) {
         return IntStream.range(0, passages.size())
+                .filter(at -> !InvoiceData.isIn(passages.get(at)))
                 .mapToObj(at -> new Section(at, passages.get(at), "", false))
                 .toList();
     }

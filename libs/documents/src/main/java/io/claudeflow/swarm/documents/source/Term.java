@@ -3,9 +3,20 @@ package io.claudeflow.swarm.documents.source;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Optional;
 
 /** A value in a form that does not depend on how it is written. */
 sealed interface Term {
+    /** Returns the number that a value with these terms is. Empty: the value is a date or a text. */
+    static Optional<BigDecimal> amount(List<Term> terms) {
+        return switch (terms.getFirst()) {
+            case Amount(var value) -> Optional.of(value);
+            case Unpadded(Amount(var value)) -> Optional.of(value);
+            default -> Optional.empty();
+        };
+    }
+
     record Amount(BigDecimal value) implements Term {
         public Amount {
             value = value.stripTrailingZeros();

@@ -19,7 +19,7 @@ final class TextSearch {
     /** Bounds the memory for a text without line breaks. No page has so many columns. */
     private static final int MAX_OPEN_CELLS = 256;
     private static final int GROUP_DIGITS = 3;
-    private static final Pattern IBAN = Pattern.compile("[a-z]{2}\\d\\d\\w{11,30}");
+    static final Pattern IBAN = Pattern.compile("[a-z]{2}\\d\\d\\w{11,30}");
     private static final Pattern FURTHER_PART = Pattern.compile("[-/]\\p{L}*+\\d");
     private static final Pattern FURTHER_GROUP = Pattern.compile(" \\d{1,4}(?![\\w.,])");
 

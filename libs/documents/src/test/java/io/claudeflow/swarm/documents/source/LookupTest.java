@@ -148,7 +148,7 @@ class LookupTest {
                         {"lines": [{"sum": 1, "kind": "goods", "price": 2}], "notes": ["late"], "paid": true, "currency": "EUR", "in": ["DEU", "CA", "Yes", "pcs", "NOT_FOUND"], "due": null, "summary": "%s"}"""
                         .formatted("x".repeat(101)));
 
-        assertEquals(new Lookup(Map.of(), List.of("/lines/0/price"), List.of(), false),
+        assertEquals(new Lookup(Map.of(), List.of("/lines/0/price"), Map.of(), List.of(), false),
                 Lookup.inDocument(answer, schema, List.of()));
         assertTrue(lookUp("{\"a\": null, \"b\": [], \"c\": \" \"}", "text").emptyAnswer());
     }

@@ -1,0 +1,134 @@
+package io.claudeflow.swarm.documents.source;
+
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.claudeflow.swarm.documents.InvoiceData;
+import io.claudeflow.swarm.documents.Passage;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Looks the values of an answer up in the {@link InvoiceData} of a document. Many right values are only on the pages, because the XML may have
+ * little more than the totals. So such a value is in doubt only if the XML has a main value of the same kind that neither the pages nor the answer have.
+ */
+final class InvoiceLookup {
+    /** The code 380 says that a document is an invoice, and must not make a total of 380 found. */
+    private static final Pattern CODE = Pattern.compile("(?m)^[ \\w/]*(?:(?<!Postcode)Code|LineID)(?: \\(\\w+\\))?: \\d+$");
+    private static final Pattern ENTRY = Pattern.compile("( *)([\\w/]+)(?: \\(\\w+\\))*(?:: (.*))?");
+    private static final Pattern AMOUNT = Pattern.compile("-?\\d{1,20}(?:\\.\\d{1,20})?");
+
+    /** The main values of an invoice, each with the end of its path in CII or in UBL. */
+    private enum Kind {
+        TOTAL("(?:GrandTotal|TaxBasisTotal|TaxTotal|DuePayable|TaxInclusive|TaxExclusive|Payable|TaxTotal/Tax)Amount"),
+        ITEM_TOTAL("Line(?:Total|Extension)Amount"),
+        DATE("(?:^|^/ExchangedDocument)/IssueDate(?:Time)?|/DueDate(?:DateTime)?"),
+        ACCOUNT("Payee\\w*FinancialAccount/(?:IBAN)?ID"),
+        NUMBER("(?:^|^/ExchangedDocument)/ID");
+
+        private final Pattern path;
+
+        Kind(String end) {
+            path = Pattern.compile("(?:" + end + ")$");
+        }
+    }
+
+    private record MainValue(Kind kind, String file, String text, List<Term> terms) {}
+
+    private final Hits hits;
+    /** For each kind, the first main value that is neither on the pages nor in the answer. */
+    private final Map<Kind, MainValue> differences = new EnumMap<>(Kind.class);
+
+    InvoiceLookup(List<AnswerValues.Value> values, List<Passage> passages, List<Section> pages) {
+        var data = new ArrayList<Section>();
+        passages.stream()
+                .filter(InvoiceData::isIn)
+                .forEach(passage -> data.add(new Section(data.size(),
+                        new Passage(passage.file(), 0, CODE.matcher(passage.text()).replaceAll(""), false), "", false)));
+        if (data.isEmpty()) {
+            hits = new Hits();
+            return;
+        }
+        hits = Lookup.search(values.stream().map(value -> wanted(value.terms())).toList(), data);
+        var answered = values.stream().flatMap(value -> withBothSigns(value.terms())).collect(Collectors.toSet());
+        var main = data.stream()
+                .flatMap(section -> mainValues(section.passage).stream())
+                .filter(one -> one.terms().stream().noneMatch(answered::contains))
+                .toList();
+        var onPages = Lookup.search(main.stream().map(one -> wanted(one.terms())).toList(), pages);
+        main.stream()
+                .filter(one -> onPages.count(withBothSigns(one.terms()).toList()) == 0)
+                .forEach(one -> differences.putIfAbsent(one.kind(), one));
+    }
+
+    private static AnswerValues.Value wanted(List<Term> terms) {
+        return new AnswerValues.Value("", "", withBothSigns(terms).toList());
+    }
+
+    /** The XML of a credit note has positive amounts where its pages have negative ones. */
+    private static Stream<Term> withBothSigns(List<Term> terms) {
+        return Stream.concat(terms.stream(), Term.amount(terms)
+                .stream()
+                .flatMap(amount -> Stream.of(new Term.Amount(amount), new Term.Amount(amount.negate()))));
+    }
+
+    private static List<MainValue> mainValues(Passage data) {
+        var main = new ArrayList<MainValue>();
+        var names = new ArrayList<String>();
+        data.text().lines().map(ENTRY::matcher).filter(entry -> entry.matches()).forEach(entry -> {
+            names.subList(Math.min(names.size(), entry.group(1).length()), names.size()).clear();
+            names.add(entry.group(2));
+            var path = "/" + String.join("/", names);
+            boolean inItem = names.getFirst().equals(InvoiceData.ITEM);
+            Stream.of(Kind.values())
+                    .filter(kind -> entry.group(3) != null && inItem == (kind == Kind.ITEM_TOTAL)
+                            && kind.path.matcher(path).find())
+                    .map(kind -> new MainValue(kind, data.file(), entry.group(3), terms(kind, entry.group(3))))
+                    .filter(one -> !one.terms().isEmpty())
+                    .forEach(main::add);
+        });
+        return main;
+    }
+
+    /** Pages leave out an amount of 0. */
+    private static List<Term> terms(Kind kind, String text) {
+        if (kind != Kind.TOTAL && kind != Kind.ITEM_TOTAL) {
+            return ValueTerms.of(TextNode.valueOf(text));
+        }
+        return AMOUNT.matcher(text).matches() && new BigDecimal(text).signum() != 0
+                ? ValueTerms.of(DecimalNode.valueOf(new BigDecimal(text)))
+                : List.of();
+    }
+
+    Optional<Hits.Hit> find(AnswerValues.Value value) {
+        return hits.nearest(value.terms(), 0);
+    }
+
+    /** Returns why a value that is on the pages is to check. */
+    Optional<String> doubt(AnswerValues.Value value) {
+        if (differences.isEmpty() || hits.count(withBothSigns(value.terms()).toList()) > 0) {
+            return Optional.empty();
+        }
+        return kinds(value).flatMap(kind -> Stream.ofNullable(differences.get(kind)))
+                .findFirst()
+                .map(other -> "it is not in " + other.file() + ", which prevails over the pages and has " + other.text());
+    }
+
+    private static Stream<Kind> kinds(AnswerValues.Value value) {
+        boolean inList = !value.element().isEmpty();
+        return value.terms().stream().flatMap(term -> switch (term) {
+            case Term.Amount _, Term.Numeral _ -> Stream.of(inList ? Kind.ITEM_TOTAL : Kind.TOTAL);
+            case Term.Day _ when !inList -> Stream.of(Kind.DATE);
+            case Term.Words(var folded) when TextSearch.IBAN.matcher(folded).matches() -> Stream.of(Kind.ACCOUNT);
+            case Term.Words(var folded) when !inList
+                    && 2 * folded.chars().filter(Character::isDigit).count() >= folded.length() -> Stream.of(Kind.NUMBER);
+            default -> Stream.empty();
+        });
+    }
+}
