@@ -2720,6 +2720,11 @@ spec:
                         - name
                         type: object
                     type: object
+                  textRecognition:
+                    description: Whether the service reads scans and photos even if
+                      enabled is false. It then loads nothing before the first picture,
+                      and Ready does not wait for it. Default false.
+                    type: boolean
                   trainingEnabled:
                     description: Whether models learn from results. Default false.
                     type: boolean

@@ -121,6 +121,7 @@ spec:
     storage: 8Gi
   neural:
     enabled: true
+    textRecognition: true
     acceleration: wasm-simd
     trainingEnabled: true
     models:

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NeuralConfig(String cluster, String clusterUid, String host, int monitoringPort, Path data, String acceleration,
         boolean training, int ordinal, Duration syncInterval, @Nullable S3Storage storage, Certificates certificates,
-        Tracer tracer, TimeoutScale timeoutScale, Outbound outbound, ModelHub hub) {
+        Tracer tracer, TimeoutScale timeoutScale, Outbound outbound, ModelHub hub, boolean onlyRecognition) {
     /** Throws ConfigException, which names every problem at once. */
     static NeuralConfig from(Environment environment) {
         var settings = Settings.of(environment.variables(), NeuralVariables.PREFIX);
@@ -41,7 +41,8 @@ record NeuralConfig(String cluster, String clusterUid, String host, int monitori
                 S3Storage.from(settings, environment, NeuralVariables.PREFIX, "spec.neural.storage"),
                 Certificates.from(settings, environment),
                 OtlpTracer.from(settings, "swarm-neural"), TimeoutScale.from(settings),
-                Outbound.from(settings, environment), ModelHub.from(settings));
+                Outbound.from(settings, environment), ModelHub.from(settings),
+                settings.flag(NeuralVariables.ONLY_RECOGNITION, false));
         settings.check();
         return config;
     }

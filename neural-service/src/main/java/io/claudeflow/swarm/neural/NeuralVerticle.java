@@ -119,7 +119,7 @@ public final class NeuralVerticle extends ServiceVerticle {
         var commands = new CommandHandler(models, inference, history, workers, embedders, replicas);
         var monitor = new LoadMonitor(bus, config.clusterUid(), history, commands, models, trainings, workers, clock);
         var calls = new Calls(vertx, config.tracer());
-        var busApi = new BusApiServer(bus, config.clusterUid(), commands, calls);
+        var busApi = new BusApiServer(bus, config.clusterUid(), commands, calls, config.onlyRecognition());
 
         var callers = new CallerAuthenticator(config.cluster(), new JwtVerifier(clock), clock);
         var credentials = new CredentialsFeed(bus, config.clusterUid(), callers);
@@ -159,7 +159,7 @@ public final class NeuralVerticle extends ServiceVerticle {
                 .every("history", LoadHistory.STEP, () -> {
                     inference.sweep();
                     history.step();
-                    if (config.primary()) {
+                    if (config.primary() && !config.onlyRecognition()) {
                         monitor.tick();
                     }
                 })
@@ -168,9 +168,11 @@ public final class NeuralVerticle extends ServiceVerticle {
                         () -> http.listen(config.host(), MeshPorts.NEURAL, config.certificates(), draining).mapEmpty(),
                         deadline -> draining.stop(deadline.multipliedBy(3).dividedBy(4)))
                 .step("warm-up", () -> {
-                    // A failure is ignored here. The first model will fail too, and its condition gives the cause.
-                    var _ = vertx.timer(config.timeoutScale().of(WARMUP_MILLIS))
-                            .compose(_ -> loaders.run(engine::warmUp));
+                    if (!config.onlyRecognition()) {
+                        // A failure is ignored here. The first model will fail too, and its condition gives the cause.
+                        var _ = vertx.timer(config.timeoutScale().of(WARMUP_MILLIS))
+                                .compose(_ -> loaders.run(engine::warmUp));
+                    }
                     return Future.succeededFuture();
                 }, _ -> Future.succeededFuture());
     }

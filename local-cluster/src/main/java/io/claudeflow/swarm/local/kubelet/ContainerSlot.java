@@ -262,7 +262,8 @@ final class ContainerSlot {
                     .map(text -> image instanceof Image.Program ? node.addresses().resolve(pod, text) : text)
                     .toList();
             var named = image.namedBy(arguments).orElse(null);
-            begin(named == null ? image : named, named == null ? arguments : List.of(), environment, root, downward);
+            var started = named == null ? image : named;
+            begin(started, named == null ? arguments : List.of(), started.environment(environment), root, downward);
             node.events().normal(downward.pod(), field(), "Started", "Started container " + name());
             return null;
         } catch (MissingDependency | IOException e) {

@@ -3,7 +3,9 @@ package io.claudeflow.swarm.local.kubelet;
 import io.claudeflow.swarm.kit.app.ServiceVerticle;
 import io.claudeflow.swarm.kit.config.Environment;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,18 +18,20 @@ public sealed interface Image {
      * @param verticle     creates its verticle, for {@link Isolation#THREAD}
      * @param mainClass    its main class, for {@link Isolation#PROCESS}
      * @param jvmArguments JVM arguments other than the heap size, for {@link Isolation#PROCESS}
+     * @param variables    defaults for the environment of its containers, like the {@code ENV} of an image
      * @param others       further services of the same image; a container starts one of them by naming its main class as the only argument
      */
     record Service(Function<Environment, ServiceVerticle> verticle, String mainClass, List<String> jvmArguments,
-            List<Service> others) implements Image {
+            Map<String, String> variables, List<Service> others) implements Image {
         public Service {
             jvmArguments = List.copyOf(jvmArguments);
+            variables = Map.copyOf(variables);
             others = List.copyOf(others);
         }
 
         /** An image that has only one main class. */
         public Service(Function<Environment, ServiceVerticle> verticle, String mainClass, List<String> jvmArguments) {
-            this(verticle, mainClass, jvmArguments, List.of());
+            this(verticle, mainClass, jvmArguments, Map.of(), List.of());
         }
     }
 
@@ -48,6 +52,13 @@ public sealed interface Image {
     /** Whether the image can be started with this container command: none, or the name of its program. */
     default boolean starts(List<String> command) {
         return command.isEmpty() || this instanceof Program program && command.equals(List.of(program.name()));
+    }
+
+    /** Returns the variables of a container with the defaults of this image. */
+    default Map<String, String> environment(Map<String, String> ofContainer) {
+        var all = new HashMap<>(this instanceof Service service ? service.variables() : Map.of());
+        all.putAll(ofContainer);
+        return all;
     }
 
     /** Returns the further service of this image whose main class is the container's only argument. */

@@ -106,6 +106,8 @@ public final class Board {
         return Stream.of("memory-gateway", "model-gateway", "neural", "autoscaler").filter(service -> switch (service) {
             case "memory-gateway" -> cluster.holds("MemoryReady");
             case "model-gateway" -> cluster.condition("LlmReady").isPresent();
+            // A service that only recognises text has no condition. The agents wait for it when they need it.
+            case "neural" -> cluster.condition("NeuralReady").isPresent() && awaited(cluster, service);
             default -> awaited(cluster, service);
         }).filter(service -> !serves(cluster, service)).toList();
     }

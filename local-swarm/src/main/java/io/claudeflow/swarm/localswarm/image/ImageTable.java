@@ -49,8 +49,10 @@ public final class ImageTable {
      * @param programs where to find servers that are not bundled
      * @param unpacked the folder for the servers that are bundled
      * @param arguments of this process: pods in processes of their own get its options for AOT caches and its temporary folder too
+     * @param modelAccess the variables with which the neural service finds its models
      */
-    public static Map<String, Image> of(LocalAgent agent, SearchPath programs, Path unpacked, List<String> arguments) {
+    public static Map<String, Image> of(LocalAgent agent, SearchPath programs, Path unpacked, List<String> arguments,
+            Map<String, String> modelAccess) {
         var jvm = jvmArguments();
         arguments.stream()
                 .filter(argument -> argument.startsWith(AOT) || argument.startsWith(TEMPORARY_FOLDER))
@@ -70,7 +72,7 @@ public final class ImageTable {
                         io.claudeflow.swarm.memory.adapter.hazelcast.member.Main.class.getName(), jvm),
                 "claudeflow/swarm-neural",
                 new Image.Service(NeuralVerticle::orDownload, io.claudeflow.swarm.neural.Main.class.getName(), jvm,
-                        List.of(new Image.Service(ModelGatewayVerticle::new,
+                        modelAccess, List.of(new Image.Service(ModelGatewayVerticle::new,
                                 io.claudeflow.swarm.gateway.Main.class.getName(), jvm))),
                 "claudeflow/swarm-autoscaler",
                 new Image.Service(AutoscalerVerticle::new, io.claudeflow.swarm.autoscaler.Main.class.getName(),

@@ -21,10 +21,12 @@ import io.claudeflow.swarm.local.kubelet.Isolation;
 import io.claudeflow.swarm.localswarm.board.Board;
 import io.claudeflow.swarm.localswarm.board.BoardWatch;
 import io.claudeflow.swarm.localswarm.board.Readiness;
+import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 
@@ -42,7 +44,7 @@ public record AutoStart(Caller caller, DataDirectory data) {
               replicas: 3
               hiveMind: {replicas: 1}
               memory: {replication: 1, persistence: true}
-              neural: {enabled: false}
+              neural: {enabled: false, textRecognition: true}
             """;
 
     /** Returns once the API server answers and has a SwarmCluster. Its pods may still be starting. */
@@ -182,7 +184,9 @@ public record AutoStart(Caller caller, DataDirectory data) {
         var workspace = Files.createDirectories(data.path().resolve("workspace"));
         var request = new UpRequest(List.of(), data, Isolation.THREAD, ApiServerKind.EMBEDDED, null, false, lifetime,
                 idle, resume);
-        new Detached(Caller.of(caller.listener(), caller.variables(), workspace), request).serve();
+        var variables = new HashMap<>(caller.variables());
+        variables.put(NeuralVariables.RECOGNITION_MODELS, ModelAccess.folder(caller));
+        new Detached(Caller.of(caller.listener(), variables, workspace), request).serve();
     }
 
     private Duration idleTimeout() {

@@ -41,7 +41,7 @@ final class ClusterConfigs {
                 System.getProperty("java.class.path"), SearchPath.parse(path));
         var images = ImageTable.of(
                 new LocalAgent(caller.directory().toString(), path, caller.home() + ":" + request.data().path()),
-                programs, request.data().path().resolve("programs"), arguments);
+                programs, request.data().path().resolve("programs"), arguments, ModelAccess.of(caller));
         return new LocalClusterConfig(NAME, request.data().path(), request.apiServer(), programs,
                 request.isolation(), request.lifetime() == Lifetime.FOR_READING ? ImageTable.stores(images) : images,
                 java, access -> {
@@ -52,6 +52,9 @@ final class ClusterConfigs {
                         }
                         beforePods.accept(api);
                         ReleaseChange.markClusters(api);
+                        if (request.lifetime() != Lifetime.FOR_READING) {
+                            StoredFallback.addTextRecognition(api);
+                        }
                     }
                     upgrade(access, request);
                 });

@@ -13,6 +13,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.process.NewSession;
 import io.claudeflow.swarm.kit.process.SearchPath;
+import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,6 +87,7 @@ record Detached(Caller caller, UpRequest request) {
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(request.data().console().toFile());
+        builder.environment().computeIfPresent(NeuralVariables.RECOGNITION_MODELS, (name, _) -> caller.variable(name));
         builder.environment().remove("SWARM_TERMINAL");
         builder.environment().put("SWARM_BUILD", "off");
         try {

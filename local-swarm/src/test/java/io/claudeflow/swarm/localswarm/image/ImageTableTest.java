@@ -15,6 +15,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryBackend;
 import io.claudeflow.swarm.operator.shared.identity.Images;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -32,12 +33,12 @@ class ImageTableTest {
                 Image.repository(release.memoryServer(MemoryBackend.HAZELCAST)),
                 Image.repository(release.memoryServer(MemoryBackend.REDIS)),
                 Image.repository(release.memoryServer(MemoryBackend.ETCD)));
-        assertEquals(rendered, ImageTable.of(AGENT, NOWHERE, Path.of("unused"), List.of()).keySet());
+        assertEquals(rendered, ImageTable.of(AGENT, NOWHERE, Path.of("unused"), List.of(), Map.of()).keySet());
     }
 
     @Test
     void mainClassesAreThere() {
-        ImageTable.of(AGENT, NOWHERE, Path.of("unused"), List.of())
+        ImageTable.of(AGENT, NOWHERE, Path.of("unused"), List.of(), Map.of())
                 .values()
                 .stream()
                 .filter(Image.Service.class::isInstance)
@@ -59,7 +60,7 @@ class ImageTableTest {
     @Test
     void theAotCacheOfThisProcessServesPodsToo() {
         var image = assertInstanceOf(Image.Service.class,
-                ImageTable.of(AGENT, NOWHERE, Path.of("unused"), List.of("-cp", "x", "-XX:AOTCache=/c.aot"))
+                ImageTable.of(AGENT, NOWHERE, Path.of("unused"), List.of("-cp", "x", "-XX:AOTCache=/c.aot"), Map.of())
                         .get("claudeflow/swarm-agent"));
         assertTrue(image.jvmArguments().containsAll(List.of("-XX:AOTCache=/c.aot", "-Dswarm.agent.workspace=/w")));
     }
@@ -67,7 +68,7 @@ class ImageTableTest {
     @Test
     void whereThereIsNoEtcdItIsSaidWhatToInstall() {
         var etcd = assertInstanceOf(Image.Program.class,
-                ImageTable.of(AGENT, NOWHERE, Path.of("unused"), List.of()).get("quay.io/coreos/etcd"));
+                ImageTable.of(AGENT, NOWHERE, Path.of("unused"), List.of(), Map.of()).get("quay.io/coreos/etcd"));
         var missing = assertThrows(SwarmException.class, etcd.bundled()::get);
         assertTrue(missing.getMessage().contains("install etcd"), missing::getMessage);
     }

@@ -24,7 +24,7 @@ class NeuralImageTest {
         return assertInstanceOf(Image.Service.class,
                 ImageTable
                         .of(new LocalAgent("/w", "/bin", "/home"), new SearchPath(List.of()), Path.of("unused"),
-                                List.of())
+                                List.of(), Map.of())
                         .get("claudeflow/swarm-neural"));
     }
 

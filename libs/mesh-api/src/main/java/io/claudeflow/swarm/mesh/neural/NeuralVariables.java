@@ -10,6 +10,10 @@ public final class NeuralVariables {
     public static final String TRAINING = "NEURAL_TRAINING";
     /** Absent: replicas take no samples, and the scheduler gets no costs. */
     public static final String SYNC_INTERVAL = "NEURAL_SYNC_INTERVAL";
+    /** {@code true}: the service loads nothing before the first picture, and the other services of the swarm cannot use it. */
+    public static final String ONLY_RECOGNITION = "NEURAL_ONLY_RECOGNITION";
+    /** A folder with the built-in models for text recognition, which are then not fetched from the hub. */
+    public static final String RECOGNITION_MODELS = "SWARM_RECOGNITION_MODELS";
 
     private NeuralVariables() {}
 }

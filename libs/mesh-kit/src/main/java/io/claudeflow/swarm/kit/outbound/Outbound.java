@@ -50,6 +50,16 @@ public final class Outbound {
                         file -> Optional.of(Trust.of(environment.path(file)))).orElse(null));
     }
 
+    /** Whether the text is the address of a proxy that these clients can use. */
+    public static boolean isProxy(String url) {
+        try {
+            var _ = HttpProxy.of(url);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
     private static String eitherCase(Settings settings, String name) {
         return settings.text(name, settings.text(name.toLowerCase(Locale.ROOT), ""));
     }

@@ -55,7 +55,8 @@ public record Clusters(KubeApi api, String namespace) {
                         .findFirst();
     }
 
-    private static boolean isFallback(KubeObject cluster) {
+    /** Whether a job has created the SwarmCluster, because there was none. */
+    public static boolean isFallback(KubeObject cluster) {
         return "true".equals(cluster.map("metadata.labels").get(Labels.FALLBACK));
     }
 

@@ -19,8 +19,11 @@ public final class BusApiServer {
     private final String clusterUid;
     private final CommandHandler commands;
     private final Calls calls;
+    private final boolean onlyRecognition;
 
-    public BusApiServer(Bus bus, String clusterUid, CommandHandler commands, Calls calls) {
+    /** @param onlyRecognition whether the memory and the autoscaler have to do without the service, so that they cause no model to be fetched */
+    public BusApiServer(Bus bus, String clusterUid, CommandHandler commands, Calls calls, boolean onlyRecognition) {
+        this.onlyRecognition = onlyRecognition;
         this.bus = bus;
         this.clusterUid = clusterUid;
         this.commands = commands;
@@ -45,6 +48,10 @@ public final class BusApiServer {
     private Future<NeuralReply> answer(NeuralCommand.Request request, TraceContext trace) {
         if (!clusterUid.equals(request.clusterUid())) {
             throw new SwarmException(ErrorCode.UNAVAILABLE, "this is the neural service of another SwarmCluster");
+        }
+        if (onlyRecognition && !(request.command() instanceof NeuralCommand.DeclareModels)) {
+            throw new SwarmException(ErrorCode.UNAVAILABLE,
+                    "the service only recognises text; set spec.neural.enabled: true");
         }
         // The deadline is a little earlier than the caller's, so that the caller gets the reason.
         var deadline = new Deadline(NeuralChannels.SERVICE.deadline().minusSeconds(1));

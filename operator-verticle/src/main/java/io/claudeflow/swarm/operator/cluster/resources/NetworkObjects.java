@@ -60,7 +60,7 @@ final class NetworkObjects {
             memory(MemoryObjects.backend(cluster.getSpec(), observed));
             components.addAll(List.of(Labels.MEMORY_GATEWAY, Labels.MEMORY));
         }
-        if (cluster.getSpec().servesNeural() || observed.neural() != null) {
+        if (cluster.getSpec().runsNeural() || observed.neural() != null) {
             bus(Labels.NEURAL);
             openToClients(Labels.NEURAL, MeshPorts.NEURAL);
             open(Labels.NEURAL, MeshPorts.NEURAL, Labels.HIVEMIND);

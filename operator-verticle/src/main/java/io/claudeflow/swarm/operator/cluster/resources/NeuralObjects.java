@@ -21,7 +21,7 @@ final class NeuralObjects {
     private static final String DATA = "/data";
 
     private static final Quantity VOLUME = new Quantity("5Gi");
-    private static final NeuralSpec DEFAULTS = new NeuralSpec(null, null, null, null, List.of(), null);
+    private static final NeuralSpec DEFAULTS = new NeuralSpec(null, null, null, null, null, List.of(), null);
 
     private final SwarmCluster cluster;
     private final NeuralSpec spec;
@@ -36,7 +36,7 @@ final class NeuralObjects {
     }
 
     List<HasMetadata> desired(ObservedResources observed) {
-        boolean wanted = cluster.getSpec().servesNeural();
+        boolean wanted = cluster.getSpec().runsNeural();
         return !wanted && observed.neural() == null
                 ? List.of()
                 : List.of(
@@ -83,6 +83,10 @@ final class NeuralObjects {
         env.add(PodParts.env(NeuralVariables.DATA, DATA));
         env.add(PodParts.env(NeuralVariables.ACCELERATION,
                 Objects.requireNonNullElse(spec.acceleration(), NeuralSpec.Acceleration.CPU).word()));
+        if (!cluster.getSpec().servesNeural() && cluster.getSpec().runsNeural()) {
+            env.add(PodParts.env(NeuralVariables.ONLY_RECOGNITION, "true"));
+            return env;
+        }
         env.add(PodParts.env(NeuralVariables.TRAINING, String.valueOf(Boolean.TRUE.equals(spec.trainingEnabled()))));
         var hiveMind = cluster.getSpec().hiveMind();
         if (Boolean.TRUE.equals(spec.trainingEnabled()) && (hiveMind == null || hiveMind.on())) {

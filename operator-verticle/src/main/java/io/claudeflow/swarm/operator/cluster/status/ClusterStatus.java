@@ -125,7 +125,8 @@ public final class ClusterStatus {
         if (memory != null) {
             endpoints.put("memory", Objects.requireNonNullElse(memory.exposeUrl(), scheme + names.memoryApi()));
         }
-        if (cluster.getSpec().servesNeural() && !awaitsGpu()) {
+        // A service that Ready does not wait for is listed once it serves.
+        if (cluster.getSpec().servesNeural() ? !awaitsGpu() : cluster.getSpec().runsNeural() && observed.neuralReady()) {
             endpoints.put("neural", scheme + names.neuralApi());
         }
         if (AutoscalingSpec.served(cluster.getSpec().autoscaling())) {

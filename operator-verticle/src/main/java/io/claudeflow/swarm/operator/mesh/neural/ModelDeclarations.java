@@ -13,9 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the models of a SwarmCluster and its agents. A name belongs to the first that gives it: the cluster, then the oldest agent. */
 public final class ModelDeclarations {
+    private static final Set<String> RECOGNITION_TYPES = Set.of("text-detection", "text-recognition");
+
     private ModelDeclarations() {}
 
-    /** @param agents of the namespace */
+    /**
+     * A service that only recognises text gets only the models for that.
+     *
+     * @param agents of the namespace
+     */
     public static List<DeclaredModel> of(SwarmCluster cluster, List<SwarmAgent> agents) {
         var models = new LinkedHashMap<String, DeclaredModel>();
         shared(cluster).forEach(model -> models.putIfAbsent(model.name(), model));
@@ -27,7 +33,10 @@ public final class ModelDeclarations {
                 .flatMap(agent -> own(agent).stream())
                 .filter(model -> !model.path().isEmpty() && DeclaredModel.NAME.matcher(model.name()).matches())
                 .forEach(model -> models.merge(model.name(), model, ModelDeclarations::joined));
-        return List.copyOf(models.values());
+        return models.values()
+                .stream()
+                .filter(model -> cluster.getSpec().servesNeural() || RECOGNITION_TYPES.contains(model.type()))
+                .toList();
     }
 
     static List<DeclaredModel> shared(SwarmCluster cluster) {

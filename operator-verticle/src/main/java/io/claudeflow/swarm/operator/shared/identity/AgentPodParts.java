@@ -57,7 +57,7 @@ public final class AgentPodParts {
         if (cluster.memoryOrDefault() != null) {
             env.add(PodParts.env(AgentVariables.MEMORY_URL, scheme + names.memoryApi()));
         }
-        if (cluster.servesNeural()) {
+        if (cluster.runsNeural()) {
             env.add(PodParts.env(AgentVariables.NEURAL_URL, scheme + names.neuralApi()));
         }
         if (cluster.usesLlm()) {

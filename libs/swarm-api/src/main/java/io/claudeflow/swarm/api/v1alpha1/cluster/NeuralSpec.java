@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public record NeuralSpec(
         @JsonPropertyDescription("Whether models are served. Default true.") //
         @Nullable Boolean enabled,
+        @JsonPropertyDescription("Whether the service reads scans and photos even if enabled is false. It then loads"
+                + " nothing before the first picture, and Ready does not wait for it. Default false.") //
+        @Nullable Boolean textRecognition,
         @JsonPropertyDescription("What runs the models: cpu, gpu, or wasm-simd (also served to browsers). Default"
                 + " cpu.") //
         @Nullable Acceleration acceleration,

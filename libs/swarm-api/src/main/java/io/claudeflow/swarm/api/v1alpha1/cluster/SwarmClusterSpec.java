@@ -132,9 +132,14 @@ public record SwarmClusterSpec(
                 || agentTemplate.types().values().stream().anyMatch(type -> type.llm() != null));
     }
 
-    /** Whether the swarm has a neural service. A language model brings one, unless it is turned off. */
+    /** Whether the swarm serves neural models. A language model brings them, unless they are turned off. */
     public boolean servesNeural() {
         return neural == null ? usesLlm() : neural.on();
+    }
+
+    /** Whether the swarm has a neural service, which may do nothing but recognise text. */
+    public boolean runsNeural() {
+        return servesNeural() || neural != null && Boolean.TRUE.equals(neural.textRecognition());
     }
 
     /** The size of the resource requests of the swarm's own pods. */

@@ -106,7 +106,7 @@ public final class ModelSync extends SyncLoop {
 
     private Optional<SwarmCluster> cluster() {
         return clusters.get(swarm.namespace(), swarm.cluster())
-                .filter(cluster -> cluster.getSpec().servesNeural());
+                .filter(cluster -> cluster.getSpec().runsNeural());
     }
 
     @Override
