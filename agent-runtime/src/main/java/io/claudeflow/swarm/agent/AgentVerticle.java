@@ -10,12 +10,16 @@ import io.claudeflow.swarm.agent.adapter.memory.MemoryEntries;
 import io.claudeflow.swarm.agent.adapter.memory.MemoryFindings;
 import io.claudeflow.swarm.agent.adapter.memory.MemoryLogs;
 import io.claudeflow.swarm.agent.adapter.memory.MemoryResults;
+import io.claudeflow.swarm.agent.adapter.neural.NeuralRecognizer;
 import io.claudeflow.swarm.agent.adapter.schema.JsonSchemas;
 import io.claudeflow.swarm.agent.artifact.ArtifactStore;
 import io.claudeflow.swarm.agent.executor.llm.LlmExecutor;
 import io.claudeflow.swarm.agent.executor.llm.ModelLookup;
 import io.claudeflow.swarm.agent.executor.shell.ProxyVariables;
 import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
+import io.claudeflow.swarm.agent.recognition.PictureReader;
+import io.claudeflow.swarm.agent.recognition.RecognitionQueue;
+import io.claudeflow.swarm.agent.recognition.TextRecognizer;
 import io.claudeflow.swarm.agent.result.LongResults;
 import io.claudeflow.swarm.agent.script.RunTokenRegistry;
 import io.claudeflow.swarm.agent.session.AgentSession;
@@ -54,6 +58,7 @@ public final class AgentVerticle extends ServiceVerticle {
         var shell = new ShellExecutor(vertx, config.shell());
         var memory = memory(config);
         var results = memory == null ? null : new MemoryResults(memory);
+        var artifacts = memory == null ? ArtifactStore.NONE : new MemoryArtifacts(context, memory);
         var model = config.model();
 
         var models = model == null || config.modelGateway().isEmpty()
@@ -63,7 +68,8 @@ public final class AgentVerticle extends ServiceVerticle {
         var llm = new LlmExecutor(model == null || models == null
                 ? null
                 : new LlmExecutor.Parts(vertx, model, models, new JsonSchemas(), shell, config.shell(), results,
-                        memory == null ? null : new MemoryEntries(memory)));
+                        memory == null ? null : new MemoryEntries(memory),
+                        new PictureReader.Services(recognizer(config), RecognitionQueue.SHARED, artifacts)));
         var lookup = new ModelLookup(models, model, () -> vertx.timer(1, TimeUnit.SECONDS));
         var scriptApi = new ScriptApiServer(vertx, runTokens, new GatewayProxy(vertx, runTokens, models, lookup));
         var archives = ArchiveCache.join(config.shell().machineFolder(),
@@ -73,7 +79,7 @@ public final class AgentVerticle extends ServiceVerticle {
                 config.shell().volumes(),
                 new LongResults(() -> vertx.timer(1, TimeUnit.SECONDS), results),
                 new MemoryFindings(memory),
-                memory == null ? ArtifactStore.NONE : new MemoryArtifacts(context, memory),
+                artifacts,
                 new InputSources.Shared(archives,
                         new GitSource(config.shell().path(), environment.variables(),
                                 config.authorities().variables()),
@@ -107,6 +113,15 @@ public final class AgentVerticle extends ServiceVerticle {
             archives.leave();
             return true;
         }).mapEmpty();
+    }
+
+    /** Null: the swarm has no neural service. */
+    private @Nullable TextRecognizer recognizer(AgentConfig config) {
+        var url = config.shell().passedOn().get(AgentVariables.NEURAL_URL);
+        return url == null
+                ? null
+                : new NeuralRecognizer(context, url, config.certificates(),
+                        new TokenFile(vertx, config.session().tokenFile()));
     }
 
     /** Null: the swarm has no memory. */

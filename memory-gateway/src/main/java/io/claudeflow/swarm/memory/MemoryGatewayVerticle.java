@@ -120,7 +120,8 @@ public final class MemoryGatewayVerticle extends ServiceVerticle {
         var draining = new Draining(vertx, config.host());
         var http = new HttpApiServer(vertx, new MemoryApi(vertx, memory,
                 new SemanticSearch(embeddings, clock), knowledge, artifacts,
-                new TaskDataRequests(data.results(), data.logs(), data.texts(), tasks), feed, callers,
+                new TaskDataRequests(data.results(), data.logs(), data.texts(), data.recognitions(), tasks),
+                feed, callers,
                 new RequestRates(config.agentRate(), System::nanoTime), metrics,
                 config.tracer(), clock), draining);
         var operator = new DeclaredEntriesServer(bus, config.clusterUid(), new DeclaredEntries(cache, clock),

@@ -15,6 +15,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
+import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.vertx.core.Future;
@@ -190,7 +191,8 @@ class ArtifactsIT {
             gateway.awaitReady();
             var onePart = "{\"parts\": 1, \"lastPartBytes\": 3}";
             for (var path : List.of("/v1/pins/%s/0", "/v1/artifacts/%s/task/1/0", "/v1/artifacts/%s/task/1",
-                    StoredLog.PATH + "/%s/task/1", StoredText.PATH + "/%s/" + Sha256.hex("item"))) {
+                    StoredLog.PATH + "/%s/task/1", StoredText.PATH + "/%s/" + Sha256.hex("item"),
+                    StoredRecognition.PATH + "/%s/" + Sha256.hex("picture"))) {
                 assertEquals(403, gateway.send("PUT", path.formatted("foreign"), token, onePart).statusCode());
                 assertEquals(2, gateway.send("PUT", path.formatted("own"), token, onePart).statusCode() / 100);
             }
@@ -201,6 +203,20 @@ class ArtifactsIT {
                             .map(method -> gateway.send(method, text, token, "").statusCode())
                             .toList());
             assertEquals(onePart, gateway.send("GET", text, gateway.tokens.ofUser(), "").body());
+            var recognition = StoredRecognition.PATH + "/%s/" + Sha256.hex("picture");
+            OpenApi.checked(gateway.send("PUT", recognition.formatted("own"), token, "{}"));
+            assertEquals(onePart, gateway.send("GET", recognition.formatted("own"), token, "").body());
+            assertEquals(403, gateway.send("GET", recognition.formatted("foreign"), token, "").statusCode());
+            var entry = "/v1/memory/swarm.reuse/recognized.pictures/" + Sha256.hex("picture");
+            assertEquals(404, gateway.send("GET", entry, token, "").statusCode());
+            assertEquals(204, gateway.send("DELETE", entry, gateway.tokens.ofUser(), "").statusCode());
+            assertEquals(404, gateway.send("GET", recognition.formatted("own"), token, "").statusCode());
+            var photo = Sha256.hex("photo");
+            List.of("\n\f\n", "Total", "another")
+                    .forEach(one -> gateway.send("PUT", StoredText.PATH + "/own/" + photo, token, one));
+            assertEquals("Total", gateway
+                    .send("GET", "/v1/memory/" + StoredText.NAMESPACE + "/" + photo, gateway.tokens.ofUser(), "")
+                    .body());
             var upload = "/v1/uploads/sha256:" + Sha256.hex("zip");
             for (var content : List.of("bad", "zip")) {
                 gateway.send("PUT", upload + "/0", token, content);

@@ -340,13 +340,18 @@ abstract class TwoGatewaysContract {
     void withoutTheOperatorLogsAndTextsStillMakeRoomAndThenWritesWait() {
         one.ask(data -> data.logs().put(AGENT, "live", "task", 1, PART, true));
         one.ask(data -> data.texts().put("live", "digest", new byte[100]));
+        one.ask(data -> data.recognitions().put("digest", new byte[100]));
+        one.ask(data -> data.results().keepForReuse("answer", new Value("text/plain", new byte[1])));
         assertEquals(1, list(StoredText.NAMESPACE, "").size());
+        assertEquals(2, list(ItemSettings.REUSE_NAMESPACE, "").size());
         operatorDown = true;
 
         assertEquals(ErrorCode.UNAVAILABLE, assertThrows(SwarmException.class, () -> one.upload("large", 60)).code());
 
         assertEquals(List.of(), logs("live"));
         assertEquals(List.of(), list(StoredText.NAMESPACE, ""));
+        assertEquals(List.of("answer"),
+                list(ItemSettings.REUSE_NAMESPACE, "").stream().map(kept -> kept.id().key()).toList());
     }
 
 }

@@ -112,7 +112,7 @@ public final class ListReader {
             read(sizes);
         } catch (NoAnswerException e) {
             // A retry that began again would pay for the finished parts once more.
-            throw NoAnswerException.untilCorrected(String.valueOf(e.getMessage()));
+            throw e.asResumable();
         }
         var lists = new JoinedLists(answers, (from, to) -> input instanceof LongPdf
                 ? pages.get().stream().limit(to).skip(from).collect(Collectors.joining("\n"))

@@ -22,11 +22,14 @@ public final class LongPages implements LongInput {
 
     private final Document.Pages document;
     private final DocumentReader reader;
+    private final boolean picturesRequired;
     /** The pieces by the position at which they begin. A part consists of whole pieces. */
     private final NavigableMap<Integer, Document.Page> pieces = new TreeMap<>();
     private final int length;
 
-    public LongPages(Document.Pages document, DocumentReader reader) {
+    /** @param picturesRequired whether a model that takes no pictures must not go on with the text alone */
+    public LongPages(Document.Pages document, DocumentReader reader, boolean picturesRequired) {
+        this.picturesRequired = picturesRequired;
         this.document = document;
         this.reader = reader;
         int position = 0;
@@ -101,7 +104,7 @@ public final class LongPages implements LongInput {
             var part = new Document.Attachment("the pictures of " + Document.Image.describe(pictures(0, length)),
                     text,
                     reader.render(document, pictures), pictures.size(),
-                    document.pages().stream().anyMatch(Document.Page::readable));
+                    !picturesRequired && document.pages().stream().anyMatch(Document.Page::readable));
             if (!part.fitsRequest()) {
                 throw new PromptTooLongException("its pictures have " + (part.bytes() >> 20) + " MiB");
             }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,6 +59,23 @@ public final class RowRequest {
     /** The doubts about an answer for which no model is called. */
     public static List<String> doubts(JsonNode answer, ListSchema schema, List<Passage> passages) {
         return suspected(answer, schema, passages).stream().map(MissingRows::doubt).toList();
+    }
+
+    /** The doubts about rows in recognised text. The model is not asked for them, because it would then repeat the mistakes of the recognition. */
+    public static List<String> doubtsInScans(JsonNode answer, ListSchema schema, List<Passage> passages) {
+        var scans = passages.stream()
+                .filter(Passage::recognized)
+                .map(scan -> Map.entry(scan.file(), scan.page()))
+                .collect(Collectors.toSet());
+        if (scans.isEmpty() || !schema.hasLists()) {
+            return List.of();
+        }
+        return suspected(answer, schema, passages).stream()
+                .map(rows -> new MissingRows(rows.list(),
+                        rows.lines().stream().filter(line -> scans.contains(Map.entry(line.file(), line.page()))).toList()))
+                .filter(rows -> !rows.lines().isEmpty())
+                .map(MissingRows::doubt)
+                .toList();
     }
 
     private static List<MissingRows> suspected(JsonNode answer, ListSchema schema, List<Passage> passages) {

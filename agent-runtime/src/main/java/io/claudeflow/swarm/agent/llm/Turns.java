@@ -110,7 +110,8 @@ final class Turns {
         if (attachment != null && !lacksPictures() && !hasKnownCause(answer)
                 && AttachmentRefusals.mayBeRefusal(answer)) {
             if (!attachment.optional()) {
-                throw new NoAnswerException(AttachmentRefusals.explain(answer, attachment));
+                var reason = AttachmentRefusals.explain(answer, attachment);
+                throw attachment.isPdf() ? new NoAnswerException(reason) : NoAnswerException.ofRefusedPictures(reason);
             }
             picturesRefused = true;
             next(tools, schema);

@@ -105,6 +105,10 @@ public final class RunOutput {
         }
     }
 
+    public synchronized boolean hasWarning(String sentence) {
+        return output.getWarningsList().contains(sentence);
+    }
+
     /** Removes the warnings that pass the test from the task's status, and returns them. */
     public synchronized List<String> takeWarnings(Predicate<String> test) {
         var byTest = output.getWarningsList().stream().collect(Collectors.partitioningBy(test));

@@ -31,13 +31,17 @@ public final class Conversion {
         PDF_CHECK,
         /** Renders pages of a PDF or a TIFF file. The reply has a section for each, whose source is the picture. */
         PAGE_PICTURES,
+        /** The same in a resolution in which small print can be recognised. */
+        FINE_PAGES,
+        /** The same as {@link #FINE_PAGES} for a PDF, but it draws only what is not real text. */
+        PAGES_WITHOUT_TEXT,
         /** Writes a PDF with some of the pages. */
         PDF_PAGES,
         /** Scales a picture to what providers take, turns it upright, and removes its tags. */
         PICTURE
     }
 
-    /** @param pages those of {@link Job#PDF_PAGES} or {@link Job#PAGE_PICTURES}, counted from 0 */
+    /** @param pages those that the job copies or renders, counted from 0 */
     public record Request(Job job, String name, List<Integer> pages) {}
 
     /** Some bytes of the output. */
@@ -47,8 +51,13 @@ public final class Conversion {
      * A {@link Passage} whose text is in the output.
      *
      * @param source the PDF or the picture from which its picture is made; null: a model gets only its text
+     * @param inset null: the page has no picture within its text that may hold further text
      */
-    public record Section(String file, int page, Span text, boolean picture, @Nullable Span source) {}
+    public record Section(String file, int page, Span text, boolean picture, @Nullable Span source,
+            @Nullable Inset inset) {}
+
+    /** The largest kind of picture within the text of a page, and the PDF that has the page. */
+    public record Inset(PictureKind kind, Span source) {}
 
     /**
      * @param error a sentence that names the file and the cause; null: it was converted

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -67,18 +68,40 @@ final class Converted implements Closeable {
         return passages;
     }
 
+    /** @param name that of the item's own file */
+    List<DocumentPicture> pictures(String name) {
+        var sources = new HashMap<Conversion.Span, DocumentPicture.Source>();
+        var pictures = new ArrayList<DocumentPicture>();
+        for (int at = 0; at < reply.sections().size(); at++) {
+            var section = reply.sections().get(at);
+            var inset = section.inset();
+            var span = inset == null ? section.source() : inset.source();
+            if (span != null) {
+                var kind = inset != null ? inset.kind() : section.picture() ? PictureKind.SCAN : PictureKind.BACKGROUND;
+                pictures.add(new DocumentPicture(at, section.page(), kind, sources.computeIfAbsent(span,
+                        _ -> new DocumentPicture.Source(section.file().isEmpty() ? name : section.file(), part(span),
+                                null))));
+            }
+        }
+        return pictures;
+    }
+
     /** The sections as a model gets them, with a line that names each file and each page. */
     List<Document.Page> pages() throws IOException {
-        return pages(_ -> true);
+        return pages(passages(), _ -> true);
     }
 
     /** Returns the text that a model gets of some of the sections. */
     String text(Predicate<Passage> included) throws IOException {
-        return pages(included).stream().map(Document.Page::text).collect(Collectors.joining());
+        return text(passages(), included);
     }
 
-    private List<Document.Page> pages(Predicate<Passage> included) throws IOException {
-        var passages = passages();
+    /** @param passages those of this conversion, in which recognised text may have taken the place of pictures */
+    String text(List<Passage> passages, Predicate<Passage> included) {
+        return pages(passages, included).stream().map(Document.Page::text).collect(Collectors.joining());
+    }
+
+    private List<Document.Page> pages(List<Passage> passages, Predicate<Passage> included) {
         var pages = new ArrayList<Document.Page>();
         for (int at = 0; at < passages.size(); at++) {
             var passage = passages.get(at);
@@ -86,7 +109,9 @@ final class Converted implements Closeable {
                 continue;
             }
             var source = reply.sections().get(at).source();
-            var picture = source == null ? null : new Document.Image(passage.file(), passage.page(), source);
+            var picture = source == null || passage.recognized()
+                    ? null
+                    : new Document.Image(passage.file(), passage.page(), source);
             boolean numbered = passage.page() > 1 || at + 1 < passages.size() && passages.get(at + 1).page() > 1;
             var heading = (passage.file().isEmpty() || passage.page() > 1 ? "" : "# File: " + passage.file() + "\n\n")
                     + (picture != null

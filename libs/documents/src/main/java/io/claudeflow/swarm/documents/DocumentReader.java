@@ -94,7 +94,7 @@ public final class DocumentReader implements Closeable {
      */
     public List<Passage> passages(String name, FileVersion file, Options options) throws IOException {
         var kind = DocumentKind.of(name, file);
-        if (kind == DocumentKind.PICTURE) {
+        if (isSinglePicture(kind, file)) {
             return List.of(new Passage("", 0, "", true));
         } else if (isPlain(kind, file, options)) {
             return List.of(new Passage("", 0, plainText(name, file, options, warnings), false));
@@ -109,6 +109,35 @@ public final class DocumentReader implements Closeable {
                     Gaps.possible("the provider got the PDF itself, and may not have read the files attached to it"));
         }
         return passages;
+    }
+
+    /** Lists the pictures of the {@link #passages} whose text can be recognised. It renders nothing, and holds no memory. */
+    public List<DocumentPicture> pictures(String name, FileVersion file, Options options) throws IOException {
+        var kind = DocumentKind.of(name, file);
+        if (isSinglePicture(kind, file)) {
+            var prepared = conversions
+                    .get(new Input(new Conversion.Request(Conversion.Job.PICTURE, name, List.of()), file));
+            return List.of(new DocumentPicture(0, 0, PictureKind.SCAN,
+                    new DocumentPicture.Source(name, file, prepared == null ? null : prepared.file())));
+        }
+        return isPlain(kind, file, options) ? List.of() : convert(Conversion.Job.SECTIONS, name, file).pictures(name);
+    }
+
+    /**
+     * Returns what a model that takes no pictures gets of a file with scans.
+     *
+     * @param passages the {@link #passages} of the file, with the recognised text in the place of its scans
+     */
+    public Document.Text asText(String name, FileVersion file, List<Passage> passages) throws IOException {
+        if (isSinglePicture(DocumentKind.of(name, file), file)) {
+            return new Document.Text(passages.getFirst().text());
+        }
+        return new Document.Text(convert(Conversion.Job.SECTIONS, name, file).text(passages, _ -> true));
+    }
+
+    /** Only a TIFF file can have several pages. */
+    private static boolean isSinglePicture(DocumentKind kind, FileVersion file) throws IOException {
+        return kind == DocumentKind.PICTURE && !DocumentKind.extension(DocumentKind.head(file)).equals("tif");
     }
 
     /**

@@ -46,7 +46,7 @@ public final class Gaps {
     }
 
     /** In a list, a field counts only if it is empty in all elements, because single elements often lack a value. */
-    private static boolean hasEmptyValue(JsonNode value) {
+    public static boolean hasEmptyValue(JsonNode value) {
         if (value.isArray()) {
             return value.isEmpty() || value.path(0)
                     .propertyStream()

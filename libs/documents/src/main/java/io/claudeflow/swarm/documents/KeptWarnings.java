@@ -2,8 +2,10 @@ package io.claudeflow.swarm.documents;
 
 import java.util.regex.Pattern;
 
-/** Decodes the warnings that releases up to 0.5.0 have kept with an answer. Never change a text here. Pure. */
+/** Decodes the warnings that are kept with an answer. Never change a text here. Pure. */
 public final class KeptWarnings {
+    /** The recognised text is no second reading of such an answer. */
+    public static final String GOT_RECOGNIZED_TEXT = "the provider has refused the pictures, so the model got the text that was recognised in them";
     private static final Pattern CUT_PROMPT = Pattern
             .compile("the model got \\d+ % of its prompt|the parameters and earlier results in the prompt are cut");
     private static final Pattern UNREAD_PART = Pattern

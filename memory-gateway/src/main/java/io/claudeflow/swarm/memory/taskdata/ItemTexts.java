@@ -8,12 +8,14 @@ import io.claudeflow.swarm.memory.entry.Labels;
 import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
 /**
  * Stores the texts of items. Tasks own them as they own {@link Results}, so a text goes with its last task, and earlier when room is
- * needed. A script has the token of its agent, so the first text for a content is never replaced, and no agent may read it.
+ * needed. A script has the token of its agent, so the first text for a content is never replaced, and no agent may read it. Only
+ * a blank text gives way, because that is the text of a picture that was not recognised.
  */
 public final class ItemTexts {
     private static final Labels LABELS = new Labels("item-text", List.of(), TaskEntries.NO_AGENT, 0, true, false);
@@ -39,20 +41,21 @@ public final class ItemTexts {
         var now = entries.now();
         var wanted = Entry.first(value, LABELS, TaskEntries.ACCOUNT, now, null);
         return entries.read(id).compose(found -> {
-            if (found.isPresent() && !has(found.get(), text)) {
+            if (found.isPresent() && !givesWay(found.get(), text)) {
                 return Future.succeededFuture();
             }
             // An unchanged text is written too: its new version stops a sweep that has not seen the new owner.
             return room
                     .writeExpendable(text.length, () -> results.addLastingOwner(taskUid, id)
                             .compose(_ -> entries.update(id,
-                                    before -> before == null || has(before, text) ? wanted : before)))
+                                    before -> before == null || givesWay(before, text) ? wanted : before)))
                     .mapEmpty();
         });
     }
 
-    private static boolean has(Entry entry, byte[] text) {
-        return Arrays.equals(entry.value().bytes(), text);
+    private static boolean givesWay(Entry entry, byte[] text) {
+        return Arrays.equals(entry.value().bytes(), text)
+                || new String(entry.value().bytes(), StandardCharsets.UTF_8).isBlank();
     }
 
     /** Deletes the oldest texts until so many bytes are freed, or none is left. Completes with the freed bytes. */

@@ -41,7 +41,7 @@ public final class Results implements DataKind {
     public static final String UNKNOWN_TASK = "-";
 
     /** It counts from the last use, and is enough for a quarterly run that is a week late. */
-    private static final Duration REUSE_RETENTION = Duration.ofDays(100);
+    static final Duration REUSE_RETENTION = Duration.ofDays(100);
     private static final Duration RENEWAL_INTERVAL = Duration.ofDays(1);
     private static final Change OWNERSHIP = new Change(_ -> new Value("application/octet-stream", new byte[0]), null,
             TaskData.RETENTION, null, TaskEntries.NO_AGENT, 0, null, null);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * Deletes tasks' data. Artifacts, logs, long results, conversations and the texts of items go soon after their last task. When room is
- * needed, the uploads that nobody needs go too, and then the oldest conversations and texts of items, and the oldest logs. Nothing else of a
+ * needed, the uploads that nobody needs go too, and then the oldest conversations, recognitions and texts of items, and the oldest logs. Nothing else of a
  * task that exists is ever deleted.
  */
 public final class Sweep implements Room.Reclaimer {
@@ -30,11 +30,12 @@ public final class Sweep implements Room.Reclaimer {
     private final Results results;
     private final Logs logs;
     private final ItemTexts texts;
+    private final Recognitions recognitions;
     private final Map<DataKind, String> cursors = new HashMap<>();
     private Future<?> round = Future.succeededFuture();
 
     public Sweep(EntryStore store, TaskEntries entries, TaskDirectory tasks, FileKind artifacts, Results results,
-            Logs logs, ItemTexts texts) {
+            Logs logs, ItemTexts texts, Recognitions recognitions) {
         this.store = store;
         this.entries = entries;
         this.tasks = tasks;
@@ -42,6 +43,7 @@ public final class Sweep implements Room.Reclaimer {
         this.results = results;
         this.logs = logs;
         this.texts = texts;
+        this.recognitions = recognitions;
     }
 
     /** Runs a periodic round, or joins the one that is under way. */
@@ -62,7 +64,7 @@ public final class Sweep implements Room.Reclaimer {
             return Future.succeededFuture();
         }
         return free(usage, wanted,
-                List.of(this::evictUploads, results::evictItemConversations, texts::evict))
+                List.of(this::evictUploads, results::evictItemConversations, recognitions::evict, texts::evict))
                 .compose(after -> reclaim(after, 0));
     }
 
@@ -70,7 +72,7 @@ public final class Sweep implements Room.Reclaimer {
     public Future<MemoryReply.Usage> reclaim(MemoryReply.Usage usage, long bytes) {
         return free(usage, bytes, List.of(_ -> artifacts.dropAbandoned(), wanted -> dropDeleted(artifacts, wanted),
                 wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), this::evictUploads,
-                results::evictItemConversations,
+                results::evictItemConversations, recognitions::evict,
                 texts::evict,
                 logs::evict));
     }

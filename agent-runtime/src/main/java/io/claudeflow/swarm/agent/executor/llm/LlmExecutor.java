@@ -9,6 +9,7 @@ import io.claudeflow.swarm.agent.executor.shell.ShellConfig;
 import io.claudeflow.swarm.agent.executor.shell.ShellExecutor;
 import io.claudeflow.swarm.agent.llm.ItemSchemas;
 import io.claudeflow.swarm.agent.llm.Schemas;
+import io.claudeflow.swarm.agent.recognition.PictureReader;
 import io.claudeflow.swarm.agent.result.ResultStore;
 import io.claudeflow.swarm.mesh.gateway.AgentModel;
 import io.vertx.core.Future;
@@ -26,17 +27,18 @@ public final class LlmExecutor implements StepExecutor {
     /** What all conversations of an agent share. The stores are null if the swarm has no shared memory. */
     public record Parts(Vertx vertx, AgentModel model, Gateway gateway, Schemas schemas, ShellExecutor shell,
             ShellConfig shellConfig,
-            @Nullable ResultStore results, @Nullable SharedEntries entries) {
+            @Nullable ResultStore results, @Nullable SharedEntries entries, PictureReader.Services recognition) {
 
         /** @param selected the model of one step; null: the agent's own */
         Parts with(@Nullable AgentModel selected) {
             return selected == null
                     ? this
-                    : new Parts(vertx, selected, gateway, schemas, shell, shellConfig, results, entries);
+                    : new Parts(vertx, selected, gateway, schemas, shell, shellConfig, results, entries, recognition);
         }
 
         Parts forItem() {
-            return new Parts(vertx, model, gateway, new ItemSchemas(schemas), shell, shellConfig, results, entries);
+            return new Parts(vertx, model, gateway, new ItemSchemas(schemas), shell, shellConfig, results, entries,
+                    recognition);
         }
     }
 

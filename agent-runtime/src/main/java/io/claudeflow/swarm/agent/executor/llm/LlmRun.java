@@ -16,6 +16,8 @@ import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.PartReader;
 import io.claudeflow.swarm.agent.llm.ProviderSchemas;
 import io.claudeflow.swarm.agent.llm.TestRequest;
+import io.claudeflow.swarm.agent.recognition.ItemPictures;
+import io.claudeflow.swarm.agent.recognition.PictureReader;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.agent.workspace.ProtectedFileException;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
@@ -107,8 +109,13 @@ final class LlmRun implements StepRun {
     }
 
     private StepOutcome run() {
-        try (files; var documents = new DocumentReader(files::wanted, listener.output()::warn)) {
-            var sources = new StepSources(files, documents, Boolean.TRUE.equals(parts.model().takesPdf()),
+        // A step that is stopped while it waits for a recognition ends with its answer, which is paid for.
+        try (files;
+                var documents = new DocumentReader(files::wanted, listener.output()::warn);
+                var pictures = new ItemPictures(new PictureReader(parts.recognition(),
+                        step.calls().gateway().step().taskUid(), files.items().reuses(), listener.output()),
+                        () -> agent.stopped().isEmpty())) {
+            var sources = new StepSources(files, documents, Boolean.TRUE.equals(parts.model().takesPdf()), pictures,
                     listener.output());
             var lists = new StepLists(step.work(), sources);
             files.items().readBy(documents);
@@ -120,7 +127,7 @@ final class LlmRun implements StepRun {
                                 .and(brokenValues(reused.get().value())));
                 return reused.get();
             }
-            var end = converse(documents, lists);
+            var end = converse(sources, lists);
             // The combined verdict of a review in pieces has more fields than the model's schema.
             if (end instanceof ConversationLoop.Answered(var text) && !isReview()) {
                 sources.lookUp(text, step.work().getAnswer(), lists.doubts().and(brokenValues(text)));
@@ -176,7 +183,7 @@ final class LlmRun implements StepRun {
                 : DroppedEdits.note(request.mask().on(String.join(", ", files.droppedEdits()))) + text;
     }
 
-    private ConversationLoop.End converse(DocumentReader documents, StepLists lists) throws IOException {
+    private ConversationLoop.End converse(StepSources sources, StepLists lists) throws IOException {
         var resumed = request.inputs()
                 .checkpoint()
                 .restore()
@@ -184,7 +191,14 @@ final class LlmRun implements StepRun {
                 .filter(json -> !json.isEmpty());
         var work = PromptFiles.withTools(step.work(), files);
         var store = new DurableStore(parts.vertx(), agent, step, parts.results(), listener.output());
-        var prompt = new StepPrompt(parts, request, work, documents, listener.output());
+        return new PictureFallback(sources, store,
+                recognized -> new StepPrompt(parts, request, work, sources.reader(), recognized, listener.output()),
+                () -> checkpoint)
+                .run(resumed, (prompt, stored) -> converse(store, stored, work, prompt, lists));
+    }
+
+    private ConversationLoop.End converse(DurableStore store, Optional<String> resumed, LlmWork work, StepPrompt prompt,
+            StepLists lists) throws IOException {
         if (!work.getRetried() || resumed.isEmpty()) {
             return converse(new Conversation(store, resumed.orElse(null)), work, prompt, lists);
         }
@@ -207,7 +221,7 @@ final class LlmRun implements StepRun {
             advanced |= !continues && !conversation.hasListings();
             return Optional.of(converse(continues ? conversation : conversation.restarted(), work, prompt, lists));
         } catch (NoAnswerException e) {
-            if (advanced || e.resumable()) {
+            if (advanced || e.resumable() || e.picturesRefused()) {
                 throw e;
             }
             listener.output().warn("the conversation began again, because it could not continue: " + e.getMessage());

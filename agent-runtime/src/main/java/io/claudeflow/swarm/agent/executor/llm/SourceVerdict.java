@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a lookup means for its item. Pure.
@@ -32,15 +33,15 @@ record SourceVerdict(ItemSources sources, String warning) {
 
     /**
      * @param noun what the values were looked up in, such as "document"
-     * @param pictures whether the model may have read a value in a picture
+     * @param unread why the lookup lacks the text of a picture in which the model may have read a value; null: there is no such picture
      */
-    static SourceVerdict of(Lookup lookup, String noun, boolean pictures) {
+    static SourceVerdict of(Lookup lookup, String noun, @Nullable String unread) {
         var doubts = new LinkedHashMap<>(lookup.doubts());
         lookup.openDates().forEach(pointer -> doubts.put(pointer, DateOrder.OPEN));
-        return withoutDoubts(lookup, noun, pictures).with(new Doubts(List.of(), doubts), noun);
+        return withoutDoubts(lookup, noun, unread).with(new Doubts(List.of(), doubts), noun);
     }
 
-    private static SourceVerdict withoutDoubts(Lookup lookup, String noun, boolean pictures) {
+    private static SourceVerdict withoutDoubts(Lookup lookup, String noun, @Nullable String unread) {
         var values = new LinkedHashMap<String, ItemSources.Value>();
         lookup.found().forEach((pointer, place) -> values.put(pointer, value(place)));
         var missing = lookup.missing();
@@ -54,9 +55,9 @@ record SourceVerdict(ItemSources sources, String warning) {
                             "the answer has no number, date or short text to look up; ask for such fields with a schema in answer")
                     : new SourceVerdict(new ItemSources(ItemSources.FOUND, values), "");
         }
-        if (pictures) {
+        if (unread != null) {
             return new SourceVerdict(new ItemSources(ItemSources.NOT_CHECKED, values),
-                    "not checked: " + CheckWarning.names(missing) + " may be in a picture, which has no text");
+                    "not checked: " + CheckWarning.names(missing) + " may be in a picture, but " + unread);
         }
         missing.forEach(pointer -> values.put(pointer, ItemSources.Value.NOT_FOUND));
         return new SourceVerdict(new ItemSources(ItemSources.TO_CHECK, values),

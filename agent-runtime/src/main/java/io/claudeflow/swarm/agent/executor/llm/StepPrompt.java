@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -49,6 +50,7 @@ final class StepPrompt {
             + " parts without seeing them. If this part contributes nothing, say only that.";
     private static final String ON_NOTES = "The data was too long for one request, so it was read in parts. The notes above cover all of them, in their"
             + " order. Merge the notes into one answer to the task.";
+    private static final String ON_RECOGNIZED_TEXT = "The item's pictures could not be attached. Its content has the text that a program has recognised in them.";
 
     private final LlmExecutor.Parts parts;
     private final StepRequest request;
@@ -62,10 +64,15 @@ final class StepPrompt {
     private final DocumentReader reader;
     /** Pictures that are rendered again can no longer be sent in their earlier form. */
     private Document.@Nullable Attachment rendered;
+    private boolean picturesRequired;
 
-    /** Blocks until the item's document is read, and the agent has room for it. */
-    StepPrompt(LlmExecutor.Parts parts, StepRequest request, LlmWork work, DocumentReader reader, RunOutput output)
-            throws IOException {
+    /**
+     * Blocks until the item's document is read, and the agent has room for it.
+     *
+     * @param recognized takes the place of the item's document; null: the model gets the document with its pictures
+     */
+    StepPrompt(LlmExecutor.Parts parts, StepRequest request, LlmWork work, DocumentReader reader,
+            Document.@Nullable Text recognized, RunOutput output) throws IOException {
         this.parts = parts;
         this.request = request;
         this.work = work;
@@ -81,11 +88,11 @@ final class StepPrompt {
         long otherBytes = request.script().length() + (item == null ? 0 : item.data().size())
                 + results.stream().mapToLong(result -> result.value().length()).sum();
         var each = files.items().settings();
-        document = PromptFiles.document(work, files, reader,
-                new DocumentReader.Options(Boolean.TRUE.equals(parts.model().takesPdf()),
-                        Boolean.TRUE.equals(each.raw()), otherBytes))
-                .map(this::masked)
-                .orElse(null);
+        var options = new DocumentReader.Options(Boolean.TRUE.equals(parts.model().takesPdf()),
+                Boolean.TRUE.equals(each.raw()), otherBytes);
+        document = (recognized == null
+                ? PromptFiles.document(work, files, reader, options)
+                : Optional.<Document>of(recognized)).map(this::masked).orElse(null);
         data = new LinkedHashMap<>(new TreeMap<>(request.parameters()));
         var splittable = addResults(results, files);
         if (files.step().startsWith(StepKey.PART)) {
@@ -113,10 +120,30 @@ final class StepPrompt {
                         .filter(result -> result.variable().equals(AgentVariables.BASELINE))
                         .map(EarlierResult::value))
                 .collect(Collectors.joining("\n"));
-        instructions = Stream.concat(PromptFiles.instructions(work, request.fields(), files, task, output).stream(),
-                PromptFiles.instructionsAbove(work, files, request.inputs().borrowed()).stream())
+        instructions = Stream
+                .of(PromptFiles.instructions(work, request.fields(), files, task, output).stream(),
+                        PromptFiles.instructionsAbove(work, files, request.inputs().borrowed()).stream(),
+                        Stream.of(ON_RECOGNIZED_TEXT).filter(_ -> recognized != null))
+                .flatMap(lines -> lines)
                 .map(request.mask()::on)
                 .toList();
+    }
+
+    /** Whether a stored prompt has given the model recognised text in the place of pictures. */
+    static boolean hasRecognizedText(Entry.Prompt prompt) {
+        return prompt.system().contains(ON_RECOGNIZED_TEXT);
+    }
+
+    /** Whether pictures are attached to it, and not a PDF or nothing. */
+    boolean hasPictures() {
+        return document instanceof Document.Pages
+                || document instanceof Document.Attachment attached && !attached.isPdf();
+    }
+
+    /** Lets a refusal of the pictures end the conversation, also if the model could go on with the document's other text. */
+    void requirePictures(boolean required) {
+        picturesRequired = required;
+        rendered = null;
     }
 
     /** Returns the names of the blocks with the answers of items. */
@@ -161,7 +188,7 @@ final class StepPrompt {
     /** Throws NoAnswerException if no request can hold it. */
     Document.@Nullable Attachment attachment() {
         if (document instanceof Document.Pages pages) {
-            var all = new LongPages(pages, reader);
+            var all = new LongPages(pages, reader, picturesRequired);
             try {
                 rendered = rendered == null ? (Document.Attachment) all.part(0, all.length()) : rendered;
                 return rendered;
@@ -185,7 +212,7 @@ final class StepPrompt {
             return null;
         }
         if (document instanceof Document.Pages pages) {
-            return new LongPages(pages, reader);
+            return new LongPages(pages, reader, picturesRequired);
         }
         return document instanceof Document.Attachment pdf
                 ? new LongPdf(pdf, reader)

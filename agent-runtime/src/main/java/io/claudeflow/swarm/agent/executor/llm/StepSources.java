@@ -3,8 +3,16 @@ package io.claudeflow.swarm.agent.executor.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.claudeflow.swarm.agent.llm.ListSchema;
+import io.claudeflow.swarm.agent.llm.ProviderSchemas;
+import io.claudeflow.swarm.agent.llm.RowRequest;
 import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.agent.recognition.ItemPictures;
+import io.claudeflow.swarm.agent.recognition.PictureText;
+import io.claudeflow.swarm.agent.recognition.RecognizedDocument;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
+import io.claudeflow.swarm.documents.Document;
+import io.claudeflow.swarm.documents.DocumentKind;
 import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.KeptWarnings;
@@ -25,10 +33,41 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Looks the values of an item's answer up in its document, its row or its text. Blocks. */
-record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, RunOutput output) {
+record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, ItemPictures recognition,
+        RunOutput output) {
+    private static final String GOT_TEXT = "the model got its recognised text, so there is no second reading; choose a model that takes pictures";
+
     /** Whether the step is an item of a task with each.sources. */
     boolean wanted() {
         return files.items().isItem() && Boolean.TRUE.equals(files.items().settings().sources());
+    }
+
+    /** Lets the recognition of the item's scans run beside the model's call. */
+    void beginRecognition() {
+        try {
+            if (wanted() && recognition.hasService()) {
+                recognition.begin(pictures().scans());
+            }
+        } catch (IOException e) {
+            // The lookup reports that the item was not checked.
+        }
+    }
+
+    boolean hasScans() {
+        try {
+            return !pictures().scans().isEmpty();
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    /** The item's document for a model that takes no pictures. Empty: a scan was not read. */
+    Optional<Document.Text> recognizedText() throws IOException {
+        var document = pictures().withScans(passages());
+        document.unread().ifPresent(unread -> output.say("a picture was not read: " + unread.reason()));
+        return document.unread().isPresent()
+                ? Optional.empty()
+                : Optional.of(reader.asText(path(), Objects.requireNonNull(files.base().get(path())), document.pages()));
     }
 
     /**
@@ -91,23 +130,57 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, RunO
     private SourceVerdict verdict(JsonNode answer, JsonNode schema, String noun) throws IOException {
         var row = row();
         if (row.isPresent()) {
-            return SourceVerdict.of(Lookup.inRow(answer, schema, row.get(), output.mask()::on), noun, false);
+            return SourceVerdict.of(Lookup.inRow(answer, schema, row.get(), output.mask()::on), noun, null);
         }
         List<Passage> passages;
+        StepPictures pictures;
         try {
             passages = passages();
+            pictures = pictures();
         } catch (IOException e) {
             // The model has answered, with a shell or from the file itself, and that answer is paid for.
             return SourceVerdict.notChecked(String.valueOf(e.getMessage()));
         }
-        output.text(content(), ItemText.of(passages, StoredText.MAX_BYTES));
-        var ofText = new Doubts(Stream
-                .of(SeveralDocuments.doubt(answer, schema, passages), RepeatedRows.doubt(answer, schema, passages))
-                .flatMap(Optional::stream)
-                .toList(), Map.of());
-        return SourceVerdict
-                .of(Lookup.inDocument(answer, schema, passages), noun, passages.stream().anyMatch(Passage::picture))
-                .with(ofText, noun);
+        var document = pictures.withScans(passages);
+        // The first text of an item is never replaced, so it must not lack a page that the next run will read.
+        if (document.unread().filter(PictureText.Unread::passing).isEmpty()) {
+            output.text(content(), ItemText.of(document.all(), StoredText.MAX_BYTES));
+        }
+        var lists = new ListSchema(ProviderSchemas.withoutSourceKeyword(schema));
+        var ofText = Stream
+                .of(SeveralDocuments.doubt(answer, schema, document.pages()).stream(),
+                        RepeatedRows.doubt(answer, schema, document.pages()).stream(),
+                        RowRequest.doubtsInScans(answer, lists, document.pages()).stream(),
+                        pictures.doubtOfEmptyValue(answer, passages).stream())
+                .flatMap(doubts -> doubts)
+                .toList();
+        var verdict = output.hasWarning(KeptWarnings.GOT_RECOGNIZED_TEXT)
+                ? SourceVerdict.of(Lookup.inDocument(answer, schema, passages), noun, GOT_TEXT)
+                : ofValues(answer, schema, document, pictures, noun);
+        return verdict.with(new Doubts(ofText, Map.of()), noun);
+    }
+
+    private static SourceVerdict ofValues(JsonNode answer, JsonNode schema, RecognizedDocument document,
+            StepPictures pictures, String noun) {
+        var lookup = Lookup.inDocument(answer, schema, document.all());
+        var missing = lookup.missing().stream().map(answer::at).toList();
+        var withInsets = pictures.withInsets(document, missing);
+        if (withInsets.further().size() > document.further().size()) {
+            lookup = Lookup.inDocument(answer, schema, withInsets.all());
+        }
+        return SourceVerdict.of(lookup, noun,
+                document.reasonNotToMark(lookup.missing().stream().map(answer::at).map(JsonNode::asText).toList())
+                        .orElse(null));
+    }
+
+    private StepPictures pictures() throws IOException {
+        var file = files.items().item() == null ? null : files.base().get(path());
+        return new StepPictures(file == null ? List.of() : reader.pictures(path(), file, options()), recognition,
+                file != null && takesPdf && DocumentKind.of(path(), file) == DocumentKind.PDF);
+    }
+
+    private DocumentReader.Options options() {
+        return new DocumentReader.Options(takesPdf, Boolean.TRUE.equals(files.items().settings().raw()), 0);
     }
 
     private String path() throws IOException {
@@ -127,10 +200,9 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, RunO
     /** The whole text is masked first, because an excerpt may end inside a secret. */
     private List<Passage> passages() throws IOException {
         var file = files.base().get(path());
-        var options = new DocumentReader.Options(takesPdf, Boolean.TRUE.equals(files.items().settings().raw()), 0);
         var passages = file == null
                 ? List.of(new Passage("", 0, text(), false))
-                : reader.passages(path(), file, options);
+                : reader.passages(path(), file, options());
         var mask = output.mask();
         return passages.stream()
                 .map(one -> new Passage(mask.on(one.file()), one.page(), mask.on(one.text()), one.picture()))

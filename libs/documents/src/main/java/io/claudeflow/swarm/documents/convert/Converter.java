@@ -10,6 +10,11 @@ import java.util.ArrayList;
 
 /** Carries out one request, and turns whatever a library throws into a sentence. */
 final class Converter {
+    /** For A4, this is 144 pixels to the inch, and at Anthropic at most 2,700 tokens. */
+    private static final double PAGE_PIXELS = 2e6;
+    /** For A4, this is 227 pixels to the inch, so that print of 5 points is 16 pixels high. */
+    private static final double FINE_PAGE_PIXELS = 5e6;
+
     private Converter() {}
 
     static Conversion.Reply run(Conversion.Request request, Path folder) {
@@ -24,12 +29,14 @@ final class Converter {
                     PdfFiles.copyPages(input, request.pages().getFirst(), request.pages().getLast() + 1, output);
                     yield Conversion.Reply.of(Document.PDF, request.pages().size(), warnings);
                 }
-                case PAGE_PICTURES -> {
+                case PAGE_PICTURES, FINE_PAGES, PAGES_WITHOUT_TEXT -> {
+                    double pixels = request.job() == Conversion.Job.PAGE_PICTURES ? PAGE_PIXELS : FINE_PAGE_PIXELS;
                     try (var sections = new SectionWriter(output)) {
                         if (DocumentKind.of(request.name(), FileVersion.of(input)) == DocumentKind.PDF) {
-                            PdfFiles.render(input, request.pages(), sections, warnings::add);
+                            PdfFiles.render(input, request.pages(), pixels,
+                                    request.job() != Conversion.Job.PAGES_WITHOUT_TEXT, sections, warnings::add);
                         } else {
-                            Pictures.render(input, request.pages(), sections, warnings::add);
+                            Pictures.render(input, request.pages(), pixels, sections, warnings::add);
                         }
                         yield Conversion.Reply.of("image/jpeg", sections.sections(), warnings);
                     }

@@ -61,12 +61,12 @@ final class PdfFiles {
     }
 
     /** The pages count from 0. */
-    static void render(Path file, List<Integer> pages, SectionWriter output, Consumer<String> warnings)
-            throws IOException {
+    static void render(Path file, List<Integer> pages, double pixels, boolean drawsText, SectionWriter output,
+            Consumer<String> warnings) throws IOException {
         var incomplete = new ArrayList<Integer>();
         var lackingText = new ArrayList<Integer>();
         try (var pdf = open(file)) {
-            var pictures = new PagePictures(pdf);
+            var pictures = new PagePictures(pdf, pixels, drawsText);
             for (int index : pages) {
                 var picture = pictures.render(index);
                 output.add(new Passage("", index + 1, "", true), output.write(picture.bytes()));

@@ -70,14 +70,19 @@ final class PdfText {
                         + " that the PDF has but does not show");
                 warnings.changed(ReadingChange.UNSHOWN_TEXT);
             }
-            var source = scans.isEmpty() ? null : output.copy(file);
+            var source = scans.isEmpty() && pages.stream().allMatch(page -> page.inset() == null)
+                    ? null
+                    : output.copy(file);
             for (int at = 0; at < pages.size(); at++) {
                 var page = pages.get(at);
                 boolean rendered = page.graphics() == PageContent.Graphics.PICTURE;
                 // A page with much text on a background picture is looked up like any other.
                 boolean scan = (rendered || page.graphics() == PageContent.Graphics.JPEG_2000)
                         && PageContent.isLittle(page.text());
-                output.add(new Passage(label, at + 1, page.text(), scan), rendered ? source : null);
+                output.add(new Passage(label, at + 1, page.text(), scan), rendered ? source : null,
+                        page.inset() == null
+                                ? null
+                                : new Conversion.Inset(page.inset(), Objects.requireNonNull(source)));
             }
             for (var attached : attachedFiles(pdf)) {
                 var name = Objects.requireNonNullElse(attached.getFilename(), "");
@@ -129,7 +134,7 @@ final class PdfText {
             throw new UnreadableException("is damaged: some of its pages are missing");
         }
         var last = pages.removeLast();
-        pages.add(new PageContent(last.text() + reader.unplacedFields(), last.graphics(), last.unshown()));
+        pages.add(new PageContent(last.text() + reader.unplacedFields(), last.graphics(), last.inset(), last.unshown()));
         return pages;
     }
 

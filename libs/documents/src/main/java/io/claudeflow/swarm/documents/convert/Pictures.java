@@ -42,7 +42,6 @@ final class Pictures {
     private static final double MAX_WRITTEN_PIXELS = 8e6;
     /** A larger picture is decoded with only every second or third pixel, so that it fits the heap. */
     private static final double MAX_DECODED_PIXELS = 32e6;
-    private static final double PAGE_PIXELS = 2e6;
     private static final double SHRINK = 0.75;
     private static final double JPEG_QUALITY = 0.9;
     /** llama.cpp cannot decode WebP. */
@@ -71,13 +70,13 @@ final class Pictures {
         return reader.getFormatName().toLowerCase(Locale.ROOT).startsWith("tif");
     }
 
-    /** Writes pages of a TIFF file as JPEG, at the size of a PDF's scans. They count from 0. */
-    static void render(Path file, List<Integer> pages, SectionWriter output, Consumer<String> warnings)
+    /** Writes pages of a TIFF file as JPEG, with at most so many pixels. They count from 0. */
+    static void render(Path file, List<Integer> pages, double pixels, SectionWriter output, Consumer<String> warnings)
             throws IOException {
         var tags = tags(file);
         for (int index : pages) {
             var picture = read(file, reader -> decode(reader, index, tags, warnings));
-            var bytes = encode(picture, scale(picture, PAGE_PIXELS), "jpeg");
+            var bytes = encode(picture, scale(picture, pixels), "jpeg");
             output.add(new Passage("", index + 1, "", true), output.write(bytes));
         }
     }

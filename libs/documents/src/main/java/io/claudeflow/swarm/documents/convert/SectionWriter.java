@@ -26,6 +26,10 @@ final class SectionWriter implements Closeable {
 
     /** @param source see {@link Conversion.Section#source} */
     void add(Passage passage, Conversion.@Nullable Span source) throws IOException {
+        add(passage, source, null);
+    }
+
+    void add(Passage passage, Conversion.@Nullable Span source, Conversion.@Nullable Inset inset) throws IOException {
         chars += passage.text().length();
         if (chars > Conversion.MAX_TEXT_CHARS) {
             throw UnreadableException.tooMuchText();
@@ -33,7 +37,7 @@ final class SectionWriter implements Closeable {
             throw UnreadableException.beyondLimit("has more than " + Conversion.MAX_SECTIONS + " pages; split it");
         }
         sections.add(new Conversion.Section(passage.file(), passage.page(),
-                write(passage.text().getBytes(StandardCharsets.UTF_8)), passage.picture(), source));
+                write(passage.text().getBytes(StandardCharsets.UTF_8)), passage.picture(), source, inset));
     }
 
     Conversion.Span write(byte[] bytes) throws IOException {

@@ -13,6 +13,7 @@ import io.claudeflow.swarm.memory.store.Batches;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.taskdata.ItemTexts;
 import io.claudeflow.swarm.memory.taskdata.Logs;
+import io.claudeflow.swarm.memory.taskdata.Recognitions;
 import io.claudeflow.swarm.memory.taskdata.Results;
 import io.claudeflow.swarm.memory.taskdata.Room;
 import io.claudeflow.swarm.memory.taskdata.Sweep;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The stores of all kinds of tasks' data, which share one room and one sweep. Used on the memory's context. */
 public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts recorded, Results results, Logs logs,
-        ItemTexts texts,
+        ItemTexts texts, Recognitions recognitions,
         Sweep sweep, Supplier<Future<FileSpace>> space) {
     /** How much more than a write needs is moved to the folder, so that the next writes need not wait. */
     private static final long SPARE_BYTES = 32L << 20;
@@ -42,8 +43,9 @@ public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts
         var results = new Results(entries, room);
         var logs = new Logs(entries, room);
         var texts = new ItemTexts(entries, results, room);
+        var recognitions = new Recognitions(entries, results, room);
         var sweep = new Sweep(store, entries, tasks, new UploadEviction(artifacts, memory, tasks, clock), results, logs,
-                texts);
+                texts, recognitions);
         if (folder == null) {
             room.reclaimWith(sweep);
         } else {
@@ -56,7 +58,7 @@ public record TaskStores(Artifacts artifacts, Uploads uploads, RecordedArtifacts
             folder.reclaimWith(sweep::freeFiles);
         }
         return new TaskStores(artifacts, new Uploads(artifacts, memory), new RecordedArtifacts(artifacts, tasks),
-                results, logs, texts, sweep, () -> space(store, bucket, folder));
+                results, logs, texts, recognitions, sweep, () -> space(store, bucket, folder));
     }
 
     private static Future<FileSpace> space(EntryStore store, @Nullable Bucket bucket, @Nullable FolderRoom folder) {

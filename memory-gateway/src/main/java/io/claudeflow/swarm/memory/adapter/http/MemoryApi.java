@@ -23,6 +23,7 @@ import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.store.SemanticSearch;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
+import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
@@ -111,6 +112,9 @@ public final class MemoryApi {
                         .map(names -> HttpReply.json(200, Map.of("namespaces", names))));
         serve(TaskDataRequests.PUT_LOG, Operation.LOG, taskData::putLog);
         serve(TaskDataRequests.PUT_TEXT, Operation.TEXT, taskData::putText);
+        serve(TaskDataRequests.PUT_RECOGNITION, Operation.TEXT, taskData::putRecognition);
+        serve(TaskDataRequests.GET_RECOGNITION, Operation.TEXT,
+                (routing, caller, _) -> taskData.getRecognition(routing, caller));
         router.route(OpenApiDocument.PATH).useNormalizedPath(false).handler(new OpenApiDocument(MemoryApi.class));
         serve(router.route(), _ -> Operation.OTHER);
         ProblemHandler.install(router, (_, cause) -> problem(cause));
@@ -238,7 +242,8 @@ public final class MemoryApi {
 
     private static SwarmException unknown(HttpServerRequest request, String path) {
         if (path.startsWith(KnowledgeRequests.PATH) || path.startsWith(StoredArchive.PATH)
-                || path.startsWith(StoredLog.PATH) || path.startsWith(StoredText.PATH)) {
+                || path.startsWith(StoredLog.PATH) || path.startsWith(StoredText.PATH)
+                || path.startsWith(StoredRecognition.PATH)) {
             return new SwarmException(ErrorCode.NOT_FOUND,
                     "nothing takes " + request.method() + " at " + path + "; GET " + OpenApiDocument.PATH
                             + " lists all paths");

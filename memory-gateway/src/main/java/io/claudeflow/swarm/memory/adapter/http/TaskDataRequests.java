@@ -10,9 +10,11 @@ import io.claudeflow.swarm.memory.port.TaskDirectory;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.taskdata.ItemTexts;
 import io.claudeflow.swarm.memory.taskdata.Logs;
+import io.claudeflow.swarm.memory.taskdata.Recognitions;
 import io.claudeflow.swarm.memory.taskdata.Results;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
+import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.mesh.token.Caller;
@@ -21,13 +23,16 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The requests with which agents store logs, long results, conversations and the texts of items. */
+/** The requests with which agents store logs, long results, conversations, the texts of items and recognitions. */
 public final class TaskDataRequests {
     static final String PUT_LOG = "PUT " + StoredLog.PATH + "/{task}/{step}/{attempt}";
     static final String PUT_TEXT = "PUT " + StoredText.PATH + "/{task}/{content}";
+    static final String GET_RECOGNITION = "GET " + StoredRecognition.PATH + "/{task}/{content}";
+    static final String PUT_RECOGNITION = "PUT " + StoredRecognition.PATH + "/{task}/{content}";
 
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
     private static final List<String> UNSUPPORTED_HEADERS = List.of("If-Match", "If-None-Match", "Swarm-Tags",
@@ -36,13 +41,16 @@ public final class TaskDataRequests {
     private final Results results;
     private final Logs logs;
     private final ItemTexts texts;
+    private final Recognitions recognitions;
     private final TaskDirectory tasks;
 
-    public TaskDataRequests(Results results, Logs logs, ItemTexts texts, TaskDirectory tasks) {
+    public TaskDataRequests(Results results, Logs logs, ItemTexts texts, Recognitions recognitions,
+            TaskDirectory tasks) {
         this.tasks = tasks;
         this.results = results;
         this.logs = logs;
         this.texts = texts;
+        this.recognitions = recognitions;
     }
 
     /** Throws Forbidden for an ordinary write to the gateway's own records. People may still delete artifacts, reusable results and texts by hand. */
@@ -90,6 +98,22 @@ public final class TaskDataRequests {
     }
 
     Future<HttpReply> putText(RoutingContext routing, Caller caller, Buffer body) {
+        return onText(routing, caller,
+                (taskUid, content) -> texts.put(taskUid, content, body.getBytes()).map(ArtifactRequests.DONE));
+    }
+
+    Future<HttpReply> putRecognition(RoutingContext routing, Caller caller, Buffer body) {
+        return onText(routing, caller, (_, key) -> recognitions.put(key, body.getBytes()).map(ArtifactRequests.DONE));
+    }
+
+    Future<HttpReply> getRecognition(RoutingContext routing, Caller caller) {
+        return onText(routing, caller, (_, key) -> recognitions.read(key)
+                .map(json -> HttpReply.of(200, "application/json", Buffer.buffer(json))));
+    }
+
+    /** @param request gets the UID of the task and the digest in the path, if the caller works for that task */
+    private Future<HttpReply> onText(RoutingContext routing, Caller caller,
+            BiFunction<String, String, Future<HttpReply>> request) {
         var taskUid = String.valueOf(routing.pathParam("task"));
         var content = String.valueOf(routing.pathParam("content"));
         if (!ArtifactRequests.NAME.matcher(taskUid).matches() || !DIGEST.matcher(content).matches()) {
@@ -97,10 +121,9 @@ public final class TaskDataRequests {
                     "the path of a text needs the UID of a task, and a SHA-256 in hexadecimal");
         }
         return hasRunStep(caller, taskUid).compose(allowed -> allowed
-                ? texts.put(taskUid, content, body.getBytes())
-                : Future.<Void>failedFuture(new SwarmException(ErrorCode.FORBIDDEN,
-                        "the agent may not store a text for " + taskUid + ", because it has run no step of that task")))
-                .map(ArtifactRequests.DONE);
+                ? request.apply(taskUid, content)
+                : Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN, "the agent may not read or store a text for "
+                        + taskUid + ", because it has run no step of that task")));
     }
 
     private Future<Boolean> hasRunStep(Caller caller, String taskUid) {

@@ -469,10 +469,28 @@ paths:
     put:
       operationId: writeText
       summary: Stores the text of an item, up to 32 KiB, so that corrections can learn from it. Agents call this.
-      description: An existing text is not replaced. It is deleted with its last task, and people read it in the namespace swarm.texts.
+      description: An existing text is not replaced, unless it is blank. It is deleted with its last task, and people read it in the namespace swarm.texts.
       requestBody: {content: {text/plain: {}}}
       responses:
         '204': {description: The item has a text.}
+        default: {$ref: '#/components/responses/refused'}
+  /v1/recognitions/{task}/{content}:
+    parameters:
+      - {$ref: '#/components/parameters/task'}
+      - {name: content, in: path, required: true, description: A SHA-256 of the picture and the version of its reader., schema: {type: string}}
+    get:
+      operationId: readRecognition
+      summary: Returns the kept recognition of a picture, and renews its expiry. Agents call this.
+      responses:
+        '200': {description: What the neural service has answered., content: {application/json: {}}}
+        default: {$ref: '#/components/responses/refused'}
+    put:
+      operationId: writeRecognition
+      summary: Keeps the recognition of a picture for 100 days after its last use. Agents call this.
+      description: An existing recognition is not replaced. People read and delete it in the namespace swarm.reuse.
+      requestBody: {content: {application/json: {}}}
+      responses:
+        '204': {description: The picture has a recognition.}
         default: {$ref: '#/components/responses/refused'}
   /v1/openapi.yaml:
     get:

@@ -1,13 +1,16 @@
 package io.claudeflow.swarm.documents.convert.pdf;
 
+import io.claudeflow.swarm.documents.PictureKind;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a page shows.
  *
+ * @param inset the largest kind of picture within its text; null: it has none, or a model has to see the whole page
  * @param unshown the words that it has but does not show, which are not in the text
  */
-public record PageContent(String text, Graphics graphics, List<String> unshown) {
+public record PageContent(String text, Graphics graphics, @Nullable PictureKind inset, List<String> unshown) {
     /** Fewer letters and digits than this may be only a stamp, a header or a page number. */
     private static final int MIN_CHARS = 200;
 

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert.pdf;
 
+import io.claudeflow.swarm.documents.PictureKind;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import org.apache.pdfbox.pdmodel.PDResources;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.apache.pdfbox.util.Matrix;
+import org.jspecify.annotations.Nullable;
 
 /** Measures the pictures and drawings of a page without decoding them, and decides whether a model has to see the page. */
 final class PageGraphics {
@@ -20,6 +22,11 @@ final class PageGraphics {
     private static final double MARGIN = 0.2;
     /** Text that was converted to outlines has about ten curves for each letter. */
     private static final int MIN_CURVES_OF_TEXT = 1_000;
+    /** The share of the page's width from which a picture is more than a logo. */
+    private static final double MIN_LETTERHEAD_WIDTH = 0.5;
+    /** A word needs this many points of the page, and twice as many pixels of its picture. */
+    private static final double MIN_WORD_WIDTH = 40;
+    private static final double MIN_WORD_HEIGHT = 7;
 
     private final Rectangle2D page;
     private final DrawnTicks ticks = new DrawnTicks();
@@ -30,6 +37,8 @@ final class PageGraphics {
     private int curves;
     private int lines;
     private boolean hasIcons;
+    /** The width in points of the widest picture that has room for a word. */
+    private double widestPicture;
 
     PageGraphics(PDRectangle visible) {
         page = visible.toGeneralPath().getBounds2D();
@@ -42,16 +51,19 @@ final class PageGraphics {
         switch (operator) {
             case "c", "v", "y" -> curves++;
             case "l", "re" -> lines++;
-            case "BI" -> picture(matrix, false);
+            case "BI" -> picture(matrix, false, false);
             case "Do" -> PagePaint.image(resources, operands)
-                    .ifPresent(image -> picture(matrix, new PDStream(image).getFilters().contains(COSName.JPX_DECODE)));
+                    .ifPresent(image -> picture(matrix, new PDStream(image).getFilters().contains(COSName.JPX_DECODE),
+                            image.getInt(COSName.WIDTH) >= 2 * MIN_WORD_WIDTH
+                                    && image.getInt(COSName.HEIGHT) >= 2 * MIN_WORD_HEIGHT));
             default -> {
                 // The other operators draw no pictures and no outlines.
             }
         }
     }
 
-    private void picture(Matrix matrix, boolean jpeg2000) {
+    /** @param detailed whether it has enough pixels for a word */
+    private void picture(Matrix matrix, boolean jpeg2000, boolean detailed) {
         var box = new PDRectangle(1, 1).transform(matrix).getBounds2D().createIntersection(page);
         double share = box.isEmpty() ? 0 : box.getWidth() * box.getHeight() / page.getWidth() / page.getHeight();
         double margin = MARGIN * page.getHeight();
@@ -59,6 +71,9 @@ final class PageGraphics {
         covered += share;
         coveredInBody += box.getMaxY() > page.getMinY() + margin && box.getMinY() < page.getMaxY() - margin ? share : 0;
         coveredByJpeg2000 += jpeg2000 ? share : 0;
+        if (detailed && !jpeg2000 && box.getWidth() >= MIN_WORD_WIDTH && box.getHeight() >= MIN_WORD_HEIGHT) {
+            widestPicture = Math.max(widestPicture, box.getWidth());
+        }
     }
 
     List<BoxedText> ticks() {
@@ -80,5 +95,17 @@ final class PageGraphics {
                     : PageContent.Graphics.PICTURE;
         }
         return coveredInBody > MAX_LOGO ? PageContent.Graphics.SMALL_PICTURES : PageContent.Graphics.NONE;
+    }
+
+    /** See {@link PageContent#inset}. */
+    @Nullable
+    PictureKind inset(PageContent.Graphics graphics) {
+        return switch (graphics) {
+            case PICTURE, JPEG_2000 -> null;
+            case SMALL_PICTURES -> PictureKind.ILLUSTRATION;
+            case NONE -> widestPicture >= MIN_LETTERHEAD_WIDTH * page.getWidth() || curves > MIN_CURVES_OF_TEXT
+                    ? PictureKind.LETTERHEAD
+                    : widestPicture > 0 ? PictureKind.LOGO : null;
+        };
     }
 }

@@ -17,20 +17,23 @@ import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.cos.COSStream;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.rendering.ImageType;
 import org.apache.pdfbox.rendering.PDFRenderer;
 import org.apache.pdfbox.rendering.PageDrawer;
 import org.apache.pdfbox.rendering.PageDrawerParameters;
+import org.apache.pdfbox.util.Matrix;
+import org.apache.pdfbox.util.Vector;
 
-/** Renders the pages of a PDF for a model. */
+/** Renders the pages of a PDF for a model, or for the recognition of their text. */
 public final class PagePictures extends PDFRenderer {
-    /** For A4, this is 144 pixels to the inch, and at Anthropic at most 2,700 tokens. */
-    private static final double PIXELS = 2e6;
     private static final double MAX_SIDE = 8_000;
     private static final float JPEG_QUALITY = 0.8f;
     /** A page with a fine scan is drawn at twice the size and then halved. That keeps thin strokes, and is much faster than PDFBox's own smoothing. */
     private static final int OVERSAMPLING = 2;
 
+    private final double pixels;
+    private final boolean drawsText;
     private boolean incomplete;
     private boolean lacksText;
 
@@ -40,8 +43,11 @@ public final class PagePictures extends PDFRenderer {
      */
     public record Jpeg(byte[] bytes, boolean incomplete, boolean lacksText) {}
 
-    public PagePictures(PDDocument pdf) {
+    /** @param pixels those of each page */
+    public PagePictures(PDDocument pdf, double pixels, boolean drawsText) {
         super(pdf);
+        this.pixels = pixels;
+        this.drawsText = drawsText;
         // Otherwise, the decoded pictures of earlier pages would fill the heap.
         pdf.setResourceCache(null);
     }
@@ -49,7 +55,7 @@ public final class PagePictures extends PDFRenderer {
     /** @param index counted from 0 */
     public Jpeg render(int index) throws IOException {
         var box = document.getPage(index).getCropBox();
-        double scale = Math.min(Math.sqrt(PIXELS / box.getWidth() / box.getHeight()),
+        double scale = Math.min(Math.sqrt(pixels / box.getWidth() / box.getHeight()),
                 MAX_SIDE / Math.max(box.getWidth(), box.getHeight()));
         incomplete = false;
         lacksText = false;
@@ -88,7 +94,7 @@ public final class PagePictures extends PDFRenderer {
     }
 
     /** Whether the page has a picture with more pixels than the result, or a group of objects that may have one. */
-    private static boolean hasFineScan(PDPage page) {
+    private boolean hasFineScan(PDPage page) {
         var objects = page.getResources() == null
                 ? null
                 : page.getResources().getCOSObject().getCOSDictionary(COSName.XOBJECT);
@@ -96,13 +102,20 @@ public final class PagePictures extends PDFRenderer {
                 .stream()
                 .map(objects::getDictionaryObject)
                 .anyMatch(object -> object instanceof COSStream stream && (!stream.containsKey(COSName.WIDTH)
-                        || (long) stream.getInt(COSName.WIDTH) * stream.getInt(COSName.HEIGHT) > PIXELS));
+                        || (long) stream.getInt(COSName.WIDTH) * stream.getInt(COSName.HEIGHT) > pixels));
     }
 
     /** PDFBox only logs a picture that it cannot decode, and leaves its place white. */
     @Override
     protected PageDrawer createPageDrawer(PageDrawerParameters parameters) throws IOException {
         return new SubstituteDrawer(parameters, () -> lacksText = true) {
+            @Override
+            protected void showGlyph(Matrix matrix, PDFont font, int code, Vector displacement) throws IOException {
+                if (drawsText) {
+                    super.showGlyph(matrix, font, code, displacement);
+                }
+            }
+
             @Override
             protected void operatorException(Operator operator, List<COSBase> operands, IOException failure)
                     throws IOException {

@@ -85,8 +85,8 @@ public final class PageReader extends PDFTextStripper {
                 .text(sorted.shown(), entries);
         // Without a table from its glyphs to Unicode, a font gives only nonsense.
         boolean illegible = unknownGlyphs > glyphs.size() / 3;
-        return new PageContent((text + comments).replace("\0", ""), graphics.classify(text, illegible || marked),
-                sorted.unshown());
+        var kind = graphics.classify(text, illegible || marked);
+        return new PageContent((text + comments).replace("\0", ""), kind, graphics.inset(kind), sorted.unshown());
     }
 
     private static boolean isDrawnMark(PDAnnotation annotation) {
