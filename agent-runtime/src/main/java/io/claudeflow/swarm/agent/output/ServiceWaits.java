@@ -19,7 +19,6 @@ import java.util.function.Supplier;
 public final class ServiceWaits {
     public static final String MEMORY = "shared memory";
     public static final String MODEL_GATEWAY = "model gateway";
-    public static final String NEURAL = "neural service";
     public static final String MESH_OPERATOR = "mesh operator";
     /** Kubernetes takes more than ten minutes to move a pod and its volume away from a lost node. */
     static final Duration LIMIT = Duration.ofMinutes(15);

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.recognition;
 
 import io.claudeflow.swarm.documents.DocumentPicture;
+import io.claudeflow.swarm.mesh.agent.WaitMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
@@ -11,7 +12,8 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Reads the pictures of one item on threads of their own, so that the step can call its model meanwhile. One thread may call it. */
 public final class ItemPictures implements AutoCloseable {
@@ -19,15 +21,27 @@ public final class ItemPictures implements AutoCloseable {
     private static final int THREADS = 4;
 
     private final PictureReader reader;
-    private final BooleanSupplier running;
+    private final Step step;
     /** By the index of the picture's passage. */
     private final Map<Integer, Future<PictureText>> texts = new HashMap<>();
+    private boolean hasWaited;
     private volatile boolean closed;
 
-    /** @param running false once the step is stopped */
-    public ItemPictures(PictureReader reader, BooleanSupplier running) {
+    /** The step that the item belongs to. */
+    public interface Step {
+        /** False once the step is stopped. Any thread may ask. */
+        boolean isRunning();
+
+        /** Whether its own timeout has stopped the step, so that no later attempt should wait for the pictures again. */
+        boolean hasTimedOut();
+
+        /** Called when the step begins to wait for a picture that is not ready soon. */
+        void waits();
+    }
+
+    public ItemPictures(PictureReader reader, Step step) {
         this.reader = reader;
-        this.running = running;
+        this.step = step;
     }
 
     /** Whether the swarm has a neural service. */
@@ -53,25 +67,47 @@ public final class ItemPictures implements AutoCloseable {
         }
     }
 
-    /** Waits for the texts of the pictures, and returns them by the indexes of their passages. It does not wait once the step is stopped. */
+    /**
+     * Waits for the texts of the pictures, and returns them by the indexes of their passages. After the step's timeout, the remaining pictures are
+     * unread. Throws CancellationException if the step is stopped in another way, so that its next attempt reads them.
+     */
     public Map<Integer, PictureText> read(List<DocumentPicture> pictures) {
         begin(pictures);
+        var open = pictures.stream().map(picture -> Objects.requireNonNull(texts.get(picture.passage()))).toList();
+        await(open);
         var read = new LinkedHashMap<Integer, PictureText>();
-        pictures.forEach(picture -> read.put(picture.passage(),
-                await(Objects.requireNonNull(texts.get(picture.passage())))));
+        for (int at = 0; at < pictures.size(); at++) {
+            read.put(pictures.get(at).passage(),
+                    open.get(at).isComplete() ? open.get(at).result() : PictureReader.STOPPED);
+        }
+        if (read.containsValue(PictureReader.STOPPED) && !step.hasTimedOut()) {
+            throw new CancellationException();
+        }
         return read;
     }
 
-    private PictureText await(Future<PictureText> text) {
-        try {
-            return text.isComplete() ? text.result() : Polling.result(this::wanted, text);
-        } catch (CancellationException e) {
-            return PictureReader.STOPPED;
+    private void await(List<Future<PictureText>> open) {
+        var ended = new CountDownLatch(open.size());
+        open.forEach(text -> text.onComplete(_ -> ended.countDown()));
+        try (var wait = reader.output().waits().on(WaitMessage.NEURAL_SERVICE)) {
+            Polling.until(this::wanted, millis -> {
+                if (ended.await(millis, TimeUnit.MILLISECONDS)) {
+                    return true;
+                }
+                if (!hasWaited) {
+                    hasWaited = true;
+                    step.waits();
+                }
+                wait.show(reader.services().queue().reasonToWait(reader.taskUid()));
+                return false;
+            });
+        } catch (CancellationException stopped) {
+            // The caller sees which pictures have no text.
         }
     }
 
     private boolean wanted() {
-        return !closed && running.getAsBoolean();
+        return !closed && step.isRunning();
     }
 
     @Override

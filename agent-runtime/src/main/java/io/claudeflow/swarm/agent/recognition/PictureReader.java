@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param keeps whether a new recognition is kept, as the step's result is
  */
 public record PictureReader(Services services, String taskUid, boolean keeps, RunOutput output) {
-    static final PictureText STOPPED = new PictureText.Unread("the item was stopped before its text was recognised", true);
+    static final PictureText STOPPED = new PictureText.Unread("the item's timeout has passed before its text was recognised", true);
 
     /** Raise the number when pictures are rendered or read in another way, so that they are read again. */
     private static final String VERSION = "1 " + RecognitionApi.DETECTION_MODEL + " "
@@ -57,7 +57,7 @@ public record PictureReader(Services services, String taskUid, boolean keeps, Ru
                 return text(kept.get());
             }
             var recognition = services.queue()
-                    .recognize(new RecognitionQueue.Caller(taskUid, neural, output.waits(), wanted),
+                    .recognize(new RecognitionQueue.Caller(taskUid, neural, wanted),
                             () -> picture.render(wanted));
             keep(memory, path, recognition);
             return text(recognition);

@@ -1,10 +1,10 @@
 package io.claudeflow.swarm.agent.recognition;
 
-import io.claudeflow.swarm.agent.output.ServiceWaits;
 import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.time.AwakeClock;
+import io.claudeflow.swarm.mesh.agent.WaitMessage;
 import io.claudeflow.swarm.mesh.neural.Recognition;
 import io.claudeflow.swarm.mesh.neural.RecognitionApi;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class RecognitionQueue {
      *
      * @param wanted false once the step no longer needs its pictures
      */
-    record Caller(String taskUid, TextRecognizer service, ServiceWaits waits, BooleanSupplier wanted) {}
+    record Caller(String taskUid, TextRecognizer service, BooleanSupplier wanted) {}
 
     /** @param pause waits between two attempts */
     RecognitionQueue(int turns, LongSupplier nanos, Runnable pause) {
@@ -77,32 +77,33 @@ public final class RecognitionQueue {
     }
 
     private Recognition send(Caller caller, byte[] picture, Outage outage) {
-        try (var wait = caller.waits().on(ServiceWaits.NEURAL)) {
-            for (int lost = 0; caller.wanted().getAsBoolean(); pause.run()) {
-                try {
-                    var recognition = Polling.result(caller.wanted(), caller.service().recognize(picture));
-                    outage.end();
-                    return recognition;
-                } catch (SwarmException e) {
-                    var code = e.code();
-                    if (code.equals(RecognitionApi.MODEL_NOT_LOADED)) {
-                        throw outage.giveUp(e);
-                    } else if (code.equals(RecognitionApi.MODEL_LOADING)) {
-                        outage.failed(e, PATIENCE_IF_BUSY);
-                        wait.show("it fetches the model for text recognition, once");
-                    } else if (code.equals(ErrorCode.EXHAUSTED)) {
-                        outage.failed(e, PATIENCE_IF_BUSY);
-                    } else if (code.equals(ErrorCode.UNAVAILABLE)
-                            || code.equals(ErrorCode.INDETERMINATE) && ++lost < MAX_LOST_ANSWERS) {
-                        outage.failed(e, PATIENCE_IF_AWAY);
-                        wait.show(String.valueOf(e.getMessage()));
-                    } else {
-                        throw e;
-                    }
+        for (int lost = 0; caller.wanted().getAsBoolean(); pause.run()) {
+            try {
+                var recognition = Polling.result(caller.wanted(), caller.service().recognize(picture));
+                outage.end();
+                return recognition;
+            } catch (SwarmException e) {
+                var code = e.code();
+                if (code.equals(RecognitionApi.MODEL_NOT_LOADED)) {
+                    throw outage.giveUp(e);
+                } else if (code.equals(RecognitionApi.MODEL_LOADING)) {
+                    outage.failed(e, PATIENCE_IF_BUSY, WaitMessage.FETCHES);
+                } else if (code.equals(ErrorCode.EXHAUSTED)) {
+                    outage.failed(e, PATIENCE_IF_BUSY, WaitMessage.RECOGNIZES);
+                } else if (code.equals(ErrorCode.UNAVAILABLE)
+                        || code.equals(ErrorCode.INDETERMINATE) && ++lost < MAX_LOST_ANSWERS) {
+                    outage.failed(e, PATIENCE_IF_AWAY, "it is starting, or does not answer");
+                } else {
+                    throw e;
                 }
             }
-            throw new CancellationException();
         }
+        throw new CancellationException();
+    }
+
+    /** Says why the pictures of a task wait, for a {@link WaitMessage}. */
+    String reasonToWait(String taskUid) {
+        return outages.find(taskUid).map(Outage::reason).orElse(WaitMessage.RECOGNIZES);
     }
 
     /** The failures of one task's requests since the last success. */
@@ -110,16 +111,23 @@ public final class RecognitionQueue {
         /** That of the present kind of failure; null: the last request has succeeded. */
         private @Nullable Duration patience;
         private long since;
+        private String reason = WaitMessage.RECOGNIZES;
         private @Nullable SwarmException givenUp;
         private long lastProbe;
 
+        synchronized String reason() {
+            return reason;
+        }
+
         synchronized void end() {
+            reason = WaitMessage.RECOGNIZES;
             patience = null;
             givenUp = null;
         }
 
         /** Throws Unavailable if this kind of failure has lasted for too long. */
-        synchronized void failed(SwarmException cause, Duration limit) {
+        synchronized void failed(SwarmException cause, Duration limit, String shown) {
+            reason = shown;
             if (!limit.equals(patience)) {
                 patience = limit;
                 since = nanos.getAsLong();

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.recognition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.artifact.ArtifactStore;
@@ -23,6 +24,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,15 +99,29 @@ class PictureReaderTest {
         assertEquals(Map.of(), kept);
     }
 
-    @Test
-    void aStepThatIsStoppedWaitsNoLonger() throws IOException {
-        var running = new AtomicBoolean(true);
-        var reader = reader(_ -> {
-            running.set(false);
-            return Promise.<Recognition>promise().future();
-        }, true);
-        try (var item = new ItemPictures(reader, running::get)) {
-            assertEquals(Map.of(0, PictureReader.STOPPED), item.read(pictures("a.png")));
+    /** A step that is stopped as soon as it waits. */
+    private record StoppedStep(AtomicBoolean running, boolean hasTimedOut) implements ItemPictures.Step {
+        @Override
+        public boolean isRunning() {
+            return running.get();
         }
+
+        @Override
+        public void waits() {
+            running.set(false);
+        }
+    }
+
+    private Map<Integer, PictureText> readUntilStopped(boolean byTimeout) throws IOException {
+        try (var item = new ItemPictures(reader(_ -> Promise.<Recognition>promise().future(), true),
+                new StoppedStep(new AtomicBoolean(true), byTimeout))) {
+            return item.read(pictures("a.png"));
+        }
+    }
+
+    @Test
+    void aTimeoutLeavesThePictureUnreadAndAnyOtherStopLeavesItToTheNextAttempt() throws IOException {
+        assertEquals(Map.of(0, PictureReader.STOPPED), readUntilStopped(true));
+        assertThrows(CancellationException.class, () -> readUntilStopped(false));
     }
 }

@@ -4,17 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.claudeflow.swarm.agent.output.ServiceWaits;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.agent.WaitMessage;
 import io.claudeflow.swarm.mesh.neural.Recognition;
 import io.claudeflow.swarm.mesh.neural.RecognitionApi;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,7 @@ class RecognitionQueueTest {
     private long seconds;
     private int requests;
     private int renderings;
-    private final List<String> shown = new ArrayList<>();
-    private final ServiceWaits waits = new ServiceWaits(_ -> {}, shown::add);
+    private final Set<String> shown = new HashSet<>();
     private final RecognitionQueue queue = new RecognitionQueue(1, () -> Duration.ofSeconds(seconds).toNanos(),
             () -> seconds++);
 
@@ -35,11 +35,12 @@ class RecognitionQueueTest {
     private Recognition recognize(String task, ErrorCode code, long until) throws IOException {
         TextRecognizer service = _ -> {
             requests++;
+            shown.add(queue.reasonToWait(task));
             return seconds < until
                     ? Future.failedFuture(new SwarmException(code, "the cause"))
                     : Future.succeededFuture(READ);
         };
-        return queue.recognize(new RecognitionQueue.Caller(task, service, waits, () -> true), this::render);
+        return queue.recognize(new RecognitionQueue.Caller(task, service, () -> true), this::render);
     }
 
     private byte[] render() {
@@ -56,14 +57,14 @@ class RecognitionQueueTest {
     void aPictureWaitsForAServiceThatReturns() throws IOException {
         assertEquals(READ, recognize("t", ErrorCode.UNAVAILABLE, 100));
         assertEquals(READ, recognize("t", ErrorCode.UNAVAILABLE, 200));
-        assertEquals(List.of("waits for the swarm's neural service: the cause", ""), shown.subList(0, 2));
+        assertEquals(Set.of(WaitMessage.RECOGNIZES, "it is starting, or does not answer"), shown);
     }
 
     @Test
     void aLongQueueAndAFetchGetMorePatience() throws IOException {
         assertEquals(READ, recognize("t", ErrorCode.EXHAUSTED, 1_000));
         assertEquals(READ, recognize("t", RecognitionApi.MODEL_LOADING, 2_000));
-        assertTrue(shown.getFirst().contains("fetches the model"), shown::toString);
+        assertEquals(Set.of(WaitMessage.RECOGNIZES, WaitMessage.FETCHES), shown);
     }
 
     @Test
@@ -97,13 +98,13 @@ class RecognitionQueueTest {
     void aPictureIsNotRenderedBeforeItsTurnAndAStoppedStepGivesItsTurnBack() throws IOException {
         var polls = new AtomicInteger();
         TextRecognizer busy = _ -> {
-            var second = new RecognitionQueue.Caller("t", _ -> Future.succeededFuture(READ), waits,
+            var second = new RecognitionQueue.Caller("t", _ -> Future.succeededFuture(READ),
                     () -> polls.getAndIncrement() == 0);
             assertThrows(CancellationException.class, () -> queue.recognize(second, this::render));
             return Promise.<Recognition>promise().future();
         };
         assertThrows(CancellationException.class, () -> queue
-                .recognize(new RecognitionQueue.Caller("t", busy, waits, () -> polls.get() == 0), this::render));
+                .recognize(new RecognitionQueue.Caller("t", busy, () -> polls.get() == 0), this::render));
         assertEquals(1, renderings);
         assertEquals(READ, recognize("t", ErrorCode.UNAVAILABLE, 0));
     }

@@ -109,18 +109,19 @@ final class LlmRun implements StepRun {
     }
 
     private StepOutcome run() {
-        // A step that is stopped while it waits for a recognition ends with its answer, which is paid for.
+        var key = step.calls().gateway().step();
+        var waiting = new WaitingAnswer(agent, key, parts.results());
         try (files;
                 var documents = new DocumentReader(files::wanted, listener.output()::warn);
-                var pictures = new ItemPictures(new PictureReader(parts.recognition(),
-                        step.calls().gateway().step().taskUid(), files.items().reuses(), listener.output()),
-                        () -> agent.stopped().isEmpty())) {
+                var pictures = new ItemPictures(new PictureReader(parts.recognition(), key.taskUid(),
+                        files.items().reuses(), listener.output()), waiting)) {
             var sources = new StepSources(files, documents, Boolean.TRUE.equals(parts.model().takesPdf()), pictures,
                     listener.output());
             var lists = new StepLists(step.work(), sources);
             files.items().readBy(documents);
             var reused = Reuse.outcome(request);
             if (reused.isPresent()) {
+                waiting.set(request.mask().on(reused.get().value()));
                 sources.lookUp(reused.get().value(), step.work().getAnswer(),
                         lists.ofKept(reused.get().value(), files.items().keptDoubts())
                                 .and(new Doubts(files.items().readingDoubts(), Map.of()))
@@ -130,6 +131,7 @@ final class LlmRun implements StepRun {
             var end = converse(sources, lists);
             // The combined verdict of a review in pieces has more fields than the model's schema.
             if (end instanceof ConversationLoop.Answered(var text) && !isReview()) {
+                waiting.set(request.mask().on(text));
                 sources.lookUp(text, step.work().getAnswer(), lists.doubts().and(brokenValues(text)));
             }
             return switch (end) {
