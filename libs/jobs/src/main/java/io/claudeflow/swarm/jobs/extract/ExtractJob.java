@@ -5,6 +5,7 @@ import io.claudeflow.swarm.client.caller.ExitCode;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskWait;
+import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.jobs.extract.items.RowItems;
 import io.claudeflow.swarm.jobs.extract.items.TableItems;
 import io.claudeflow.swarm.jobs.result.EndedItems;
@@ -14,6 +15,7 @@ import io.claudeflow.swarm.jobs.submit.Submission;
 import io.claudeflow.swarm.jobs.submit.TaskRequest;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.items.Sample;
+import io.claudeflow.swarm.jobs.table.results.InterruptedTable;
 import io.claudeflow.swarm.jobs.table.results.TableRecipient;
 import java.io.Closeable;
 import java.io.IOException;
@@ -173,6 +175,8 @@ public final class ExtractJob implements Closeable {
             if (TablePart.of(resource).isPresent()) {
                 return TableJob.follow(runner.caller(), swarm, resource, file, recipient, timeout);
             }
+            var soFar = new InterruptedTable(swarm.cluster(), file, null, listener);
+            swarm.jobs().afterSuspension(client -> soFar.write(client, new Tasks(client, swarm.namespace()).get(name)));
             var follower = new TaskFollower(api, listener, () -> new NamedTask(name, resource, swarm.cluster()), true);
             var last = follower.await(resource, timeout, swarm.jobs(), EndedItems.howToGetLater(name, file));
             swarm.jobs().requireNotInterrupted();

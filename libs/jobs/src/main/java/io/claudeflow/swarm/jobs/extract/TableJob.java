@@ -14,6 +14,7 @@ import io.claudeflow.swarm.client.task.TaskEnd;
 import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.client.task.TaskStatus;
 import io.claudeflow.swarm.client.task.TaskWait;
+import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.jobs.extract.items.RowItems;
 import io.claudeflow.swarm.jobs.extract.items.TableItems;
 import io.claudeflow.swarm.jobs.extract.parts.PartLoop;
@@ -25,6 +26,7 @@ import io.claudeflow.swarm.jobs.models.ModelList;
 import io.claudeflow.swarm.jobs.run.JobRunner;
 import io.claudeflow.swarm.jobs.run.JobSwarm;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
+import io.claudeflow.swarm.jobs.table.results.InterruptedTable;
 import io.claudeflow.swarm.jobs.table.results.TableParts;
 import io.claudeflow.swarm.jobs.table.results.TableRecipient;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -257,6 +259,8 @@ final class TableJob implements Closeable {
         var listener = caller.listener();
         var parts = new TableParts(file, listener);
         var name = firstName();
+        var soFar = new InterruptedTable(swarm.cluster(), file, source == null ? null : source::items, listener);
+        swarm.jobs().afterSuspension(client -> soFar.write(client, new Tasks(client, swarm.namespace()).get(name)));
         try {
             loop.run((number, task, reason) -> {
                 if (task != null) {

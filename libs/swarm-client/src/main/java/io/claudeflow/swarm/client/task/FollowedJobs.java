@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class FollowedJobs implements AutoCloseable {
     /** A process that has got a signal ends after this time, even if the swarm has not answered. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+    /** How long the work after a suspension may delay the end of the process. */
+    private static final Duration SALVAGE_LIMIT = Duration.ofMinutes(1);
 
     private final Listener listener;
     private final boolean repeatable;
@@ -29,6 +31,8 @@ public final class FollowedJobs implements AutoCloseable {
     private final Map<String, FollowedJob> jobs = new ConcurrentSkipListMap<>();
     private final ProcessEnd.Registration signal;
     private volatile @Nullable Function<KubeObject, String> hint;
+    private volatile @Nullable Salvage salvage;
+    private volatile boolean suspendedTask;
     private volatile boolean interrupted;
     private volatile boolean cancelled;
     private volatile boolean creating;
@@ -37,6 +41,12 @@ public final class FollowedJobs implements AutoCloseable {
     private @Nullable KubeApi client;
     private @Nullable Thread renewals;
 
+    /** Hands over what an interrupted job has so far. */
+    @FunctionalInterface
+    public interface Salvage {
+        void run(KubeApi api) throws InterruptedException;
+    }
+
     public FollowedJobs(Listener listener) {
         this(listener, true);
     }
@@ -44,7 +54,10 @@ public final class FollowedJobs implements AutoCloseable {
     private FollowedJobs(Listener listener, boolean repeatable) {
         this.listener = listener;
         this.repeatable = repeatable;
-        signal = ProcessEnd.onSignal(this::interrupt);
+        signal = ProcessEnd.onSignal(() -> {
+            interrupt();
+            salvage();
+        });
     }
 
     /** For a command that must not be run again to go on, as {@code swarm task continue}, which would create a further task. */
@@ -55,6 +68,11 @@ public final class FollowedJobs implements AutoCloseable {
     /** @param command gives the command that goes on with a task, or an empty text if only the same command does. Default: {@code swarm task wait} */
     public void hint(@Nullable Function<KubeObject, String> command) {
         hint = command;
+    }
+
+    /** Sets what runs after a signal has suspended a task. */
+    public void afterSuspension(Salvage action) {
+        salvage = action;
     }
 
     /** Returns the present hint, or null for the default. */
@@ -178,10 +196,35 @@ public final class FollowedJobs implements AutoCloseable {
         }
     }
 
+    private void salvage() {
+        var original = client;
+        var action = salvage;
+        if (!suspendedTask || original == null || action == null) {
+            return;
+        }
+        var thread = Thread.ofPlatform().daemon().start(() -> {
+            // The command may close the client of the tasks meanwhile.
+            try (var api = original.another()) {
+                action.run(api);
+            } catch (SwarmException | InterruptedException e) {
+                listener.warn("the results so far were not written: " + e.getMessage());
+            }
+        });
+        try {
+            var _ = thread.join(SALVAGE_LIMIT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private synchronized void suspend(Map<String, List<String>> lines) {
         jobs.forEach((name, job) -> {
             try {
-                lines.put(name, describe(job, job.interrupt()));
+                var fate = job.interrupt();
+                if (fate == FollowedJob.Fate.SUSPENDED) {
+                    suspendedTask = true;
+                }
+                lines.put(name, describe(job, fate));
             } catch (SwarmException e) {
                 lines.put(name, unsuspended(job, String.valueOf(e.getMessage())));
             }

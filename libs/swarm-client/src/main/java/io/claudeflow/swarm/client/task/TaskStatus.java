@@ -154,6 +154,11 @@ public record TaskStatus(String phase, String reason, String message, int exitCo
         return codes.contains(TaskCodes.WAITING_FOR_SERVICE);
     }
 
+    /** The task's message if a step waits for a service, and otherwise an empty text. */
+    public String serviceWait() {
+        return waitsForService() ? message : "";
+    }
+
     public boolean hasCandidates() {
         return candidates != null;
     }

@@ -40,6 +40,7 @@ public final class TaskWait {
     private volatile boolean over;
     private int loggedTenths;
     private final Pace pace = new Pace();
+    private final FetchNotice fetch = new FetchNotice();
     private boolean saidPace;
 
     public TaskWait(KubeApi api, Listener listener) {
@@ -186,8 +187,9 @@ public final class TaskWait {
     private void say(TaskView task) {
         var status = task.status();
         task.itemCount()
-                .ifPresent(items -> pace.observe(items.ended(), items.all(), status.calls(), status.waitsForService(),
+                .ifPresent(items -> pace.observe(items.ended(), items.all(), status.calls(), status.serviceWait(),
                         AwakeClock.SYSTEM.nanos()));
+        fetch.observe(status.serviceWait(), listener);
         var step = pace.addTo(TaskStep.of(task));
         if (step.equals(lastLine)) {
             return;

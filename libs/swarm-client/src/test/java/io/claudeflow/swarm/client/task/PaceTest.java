@@ -2,6 +2,7 @@ package io.claudeflow.swarm.client.task;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.claudeflow.swarm.mesh.agent.WaitMessage;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +10,11 @@ class PaceTest {
     private final Pace pace = new Pace();
 
     private String at(int seconds, int done, int calls, boolean waits) {
-        pace.observe(done, 600, calls, waits, Duration.ofSeconds(seconds).toNanos());
+        return at(seconds, done, calls, waits ? WaitMessage.of("model gateway", "a rate limit") : "");
+    }
+
+    private String at(int seconds, int done, int calls, String wait) {
+        pace.observe(done, 600, calls, wait, Duration.ofSeconds(seconds).toNanos());
         return pace.left();
     }
 
@@ -20,6 +25,16 @@ class PaceTest {
         assertEquals("about 11 minutes left", at(6, 50, 50, true));
         assertEquals("about 11 minutes left", at(59, 50, 50, true));
         assertEquals("about 10 minutes left", at(61, 100, 100, false));
+    }
+
+    @Test
+    void picturesAreEstimatedWithoutCallsAndWithoutTheTimeOfTheFetch() {
+        var reads = WaitMessage.of(WaitMessage.NEURAL_SERVICE, WaitMessage.RECOGNIZES);
+        assertEquals("", at(0, 0, 0, WaitMessage.of(WaitMessage.NEURAL_SERVICE, WaitMessage.FETCHES)));
+        assertEquals("", at(300, 100, 0, reads));
+        assertEquals("", at(304, 102, 0, reads));
+        assertEquals("about 16 minutes left", at(320, 110, 0, reads));
+        assertEquals("", at(1_290, 595, 0, reads));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.jobs.extract.parts;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.FetchNotice;
 import io.claudeflow.swarm.client.task.Pace;
 import io.claudeflow.swarm.client.task.TaskView;
 import io.claudeflow.swarm.jobs.extract.items.TableItems;
@@ -20,6 +21,7 @@ final class PartProgress {
     private final int count;
     private final List<TableItems.Part> parts;
     private final Pace pace = new Pace();
+    private final FetchNotice fetch = new FetchNotice();
     private boolean saidPace;
     private int loggedTenths;
     private String line = "";
@@ -70,13 +72,14 @@ final class PartProgress {
                                 + (status.message().isEmpty() ? "" : ": " + status.message());
             }
         }
+        fetch.observe(serviceWait, listener);
         int total = parts.isEmpty() ? count : parts.stream().mapToInt(TableItems.Part::rows).sum();
         int percent = (int) (100 * done / total);
         line = percent + " %  "
                 + (parts.isEmpty() ? "" : String.format(Locale.ROOT, "%,d of %,d items, ", Math.round(done), total))
                 + "part " + (current == 0 ? Math.max(1, tasks.size()) : current) + " of " + count;
         if (!parts.isEmpty()) {
-            pace.observe(Math.round(done), total, calls, !serviceWait.isEmpty(), AwakeClock.SYSTEM.nanos());
+            pace.observe(Math.round(done), total, calls, serviceWait, AwakeClock.SYSTEM.nanos());
             line = pace.addTo(line);
         }
         if (!saidPace && !serviceWait.isEmpty() && !pace.left().isEmpty()) {

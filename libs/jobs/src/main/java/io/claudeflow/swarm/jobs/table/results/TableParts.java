@@ -102,7 +102,7 @@ public final class TableParts {
         add(api, task, TaskRuns.runs(api, task, Map.of()), false);
     }
 
-    private void add(KubeApi api, NamedTask task, List<JsonNode> own, boolean needsContents)
+    void add(KubeApi api, NamedTask task, List<JsonNode> own, boolean needsContents)
             throws InterruptedException {
         try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
             var results = ResultLoader.uncorrected(task, own, memory, listener::warn);
@@ -152,7 +152,7 @@ public final class TableParts {
         return DeliveredTable.of(api, first(), runs, table, file, recipient, listener);
     }
 
-    private ItemResults results(KubeApi api) throws InterruptedException {
+    ItemResults results(KubeApi api) throws InterruptedException {
         if (hasDuplicates) {
             // A duplicate is listed in the task of its original, so the runs are not yet in the order of their items.
             runs.sortByItem();
