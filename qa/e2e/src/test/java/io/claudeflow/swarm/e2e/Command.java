@@ -105,6 +105,8 @@ record Command(List<String> words, Map<String, String> environment, Path folder)
         var merged = new HashMap<>(builder.environment());
         // A test that is about CI sets the variable itself.
         merged.keySet().removeAll(List.of("CI", "TF_BUILD", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID"));
+        // A picture must not make a swarm ask the real hub. A test that needs the models sets this variable itself.
+        merged.put("SWARM_RECOGNITION_MODELS", "/no-recognition-models");
         merged.putAll(environment);
         builder.environment().clear();
         builder.environment().putAll(merged);
