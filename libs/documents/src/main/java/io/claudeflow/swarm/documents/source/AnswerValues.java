@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,8 +20,39 @@ final class AnswerValues {
     private final JsonNode root;
     private final List<Value> values = new ArrayList<>();
 
-    /** @param element the pointer of the innermost element of an array that has the value; empty: it is in no array */
-    record Value(String pointer, String element, List<Term> terms) {}
+    /**
+     * @param element the pointer of the innermost element of an array that has the value; empty: it is in no array
+     * @param anySign the terms, and those of the amount with the other sign
+     */
+    record Value(String pointer, String element, List<Term> terms, List<Term> anySign) {
+        Value(String pointer, String element, List<Term> terms) {
+            this(pointer, element, terms, Stream.concat(terms.stream(), Term.amount(terms)
+                    .stream()
+                    .flatMap(amount -> Stream.of(amount, amount.negate()))
+                    .map(Term.Amount::new)).distinct().toList());
+        }
+
+        /** The pointer relative to the element. */
+        String field() {
+            return pointer.substring(element.length());
+        }
+
+        boolean isText() {
+            return terms.getFirst() instanceof Term.Words;
+        }
+
+        boolean isNumber() {
+            return Term.amount(terms).isPresent();
+        }
+
+        boolean isDate() {
+            return terms.getFirst() instanceof Term.Day;
+        }
+
+        Value withAnySign() {
+            return new Value(pointer, element, anySign, anySign);
+        }
+    }
 
     private AnswerValues(JsonNode root) {
         this.root = root;
@@ -29,6 +62,15 @@ final class AnswerValues {
         var walk = new AnswerValues(schema);
         walk.visit(answer, Stream.of(schema), "", "");
         return walk.values;
+    }
+
+    /** Returns the values of each list. The lists that the elements of another list have in the same field count as one. */
+    static List<List<Value>> byList(List<Value> values) {
+        return List.copyOf(values.stream()
+                .filter(value -> !value.element().isEmpty())
+                .collect(Collectors.groupingBy(value -> starred(value.element()), LinkedHashMap::new,
+                        Collectors.toList()))
+                .values());
     }
 
     /** Puts a star in place of each index of a JSON pointer. */

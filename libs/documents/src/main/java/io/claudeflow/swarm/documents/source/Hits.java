@@ -78,7 +78,12 @@ class Hits {
     }
 
     boolean has(List<Term> terms, long position) {
-        return terms.stream().anyMatch(term -> lines(term).containsKey(position));
+        for (var term : terms) {
+            if (lines(term).containsKey(position)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns up to that many positions of each term from the given one on, and as many from the beginning. */
@@ -92,13 +97,22 @@ class Hits {
                 .map(Map.Entry::getKey);
     }
 
-    Optional<Hit> nearest(List<Term> terms, long position) {
+    /** Whether a term stands on more lines than were kept. */
+    boolean isFull(List<Term> terms) {
+        return terms.stream().anyMatch(term -> lines(term).size() >= room.getOrDefault(term, LINES_PER_VALUE));
+    }
+
+    /** Returns the nearest places of each term on both sides of a position. */
+    Stream<Hit> around(List<Term> terms, long position) {
         return terms.stream()
                 .map(this::lines)
                 .flatMap(lines -> Stream.concat(Stream.ofNullable(lines.ceilingEntry(position)),
                         Stream.ofNullable(lines.floorEntry(position))))
-                .map(Map.Entry::getValue)
-                .min(Comparator.comparingLong(hit -> Math.abs(hit.position() - position)));
+                .map(Map.Entry::getValue);
+    }
+
+    Optional<Hit> nearest(List<Term> terms, long position) {
+        return around(terms, position).min(Comparator.comparingLong(hit -> Math.abs(hit.position() - position)));
     }
 
     private NavigableMap<Long, Hit> lines(Term term) {

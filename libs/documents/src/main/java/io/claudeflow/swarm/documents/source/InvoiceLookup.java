@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.claudeflow.swarm.documents.InvoiceData;
 import io.claudeflow.swarm.documents.Passage;
+import io.claudeflow.swarm.documents.source.AnswerValues.Value;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -39,13 +40,17 @@ final class InvoiceLookup {
         }
     }
 
-    private record MainValue(Kind kind, String file, String text, List<Term> terms) {}
+    private record MainValue(Kind kind, String file, String text, List<Term> terms) {
+        Value value() {
+            return new Value("", "", terms);
+        }
+    }
 
     private final Hits hits;
     /** For each kind, the first main value that is neither on the pages nor in the answer. */
     private final Map<Kind, MainValue> differences = new EnumMap<>(Kind.class);
 
-    InvoiceLookup(List<AnswerValues.Value> values, List<Passage> passages, List<Section> pages) {
+    InvoiceLookup(List<Value> values, List<Passage> passages, List<Section> pages) {
         var data = new ArrayList<Section>();
         passages.stream()
                 .filter(InvoiceData::isIn)
@@ -55,27 +60,17 @@ final class InvoiceLookup {
             hits = new Hits();
             return;
         }
-        hits = Lookup.search(values.stream().map(value -> wanted(value.terms())).toList(), data);
-        var answered = values.stream().flatMap(value -> withBothSigns(value.terms())).collect(Collectors.toSet());
+        // The XML of a credit note has positive amounts where its pages have negative ones.
+        hits = Lookup.search(values.stream().map(Value::withAnySign).toList(), data);
+        var answered = values.stream().flatMap(value -> value.anySign().stream()).collect(Collectors.toSet());
         var main = data.stream()
                 .flatMap(section -> mainValues(section.passage).stream())
                 .filter(one -> one.terms().stream().noneMatch(answered::contains))
                 .toList();
-        var onPages = Lookup.search(main.stream().map(one -> wanted(one.terms())).toList(), pages);
+        var onPages = Lookup.search(main.stream().map(one -> one.value().withAnySign()).toList(), pages);
         main.stream()
-                .filter(one -> onPages.count(withBothSigns(one.terms()).toList()) == 0)
+                .filter(one -> onPages.count(one.value().anySign()) == 0)
                 .forEach(one -> differences.putIfAbsent(one.kind(), one));
-    }
-
-    private static AnswerValues.Value wanted(List<Term> terms) {
-        return new AnswerValues.Value("", "", withBothSigns(terms).toList());
-    }
-
-    /** The XML of a credit note has positive amounts where its pages have negative ones. */
-    private static Stream<Term> withBothSigns(List<Term> terms) {
-        return Stream.concat(terms.stream(), Term.amount(terms)
-                .stream()
-                .flatMap(amount -> Stream.of(new Term.Amount(amount), new Term.Amount(amount.negate()))));
     }
 
     private static List<MainValue> mainValues(Passage data) {
@@ -106,13 +101,13 @@ final class InvoiceLookup {
                 : List.of();
     }
 
-    Optional<Hits.Hit> find(AnswerValues.Value value) {
+    Optional<Hits.Hit> find(Value value) {
         return hits.nearest(value.terms(), 0);
     }
 
     /** Returns why a value that is on the pages is to check. */
-    Optional<String> doubt(AnswerValues.Value value) {
-        if (differences.isEmpty() || hits.count(withBothSigns(value.terms()).toList()) > 0) {
+    Optional<String> doubt(Value value) {
+        if (differences.isEmpty() || hits.count(value.anySign()) > 0) {
             return Optional.empty();
         }
         return kinds(value).flatMap(kind -> Stream.ofNullable(differences.get(kind)))
@@ -120,7 +115,7 @@ final class InvoiceLookup {
                 .map(other -> "it is not in " + other.file() + ", which prevails over the pages and has " + other.text());
     }
 
-    private static Stream<Kind> kinds(AnswerValues.Value value) {
+    private static Stream<Kind> kinds(Value value) {
         boolean inList = !value.element().isEmpty();
         return value.terms().stream().flatMap(term -> switch (term) {
             case Term.Amount _, Term.Numeral _ -> Stream.of(inList ? Kind.ITEM_TOTAL : Kind.TOTAL);

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -56,10 +57,12 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
                 : cell.asText("");
     }
 
-    /** @param passages those of the document, which may have the data of an electronic invoice beside the sections */
+    /** @param passages those of the document, which may have the data of an electronic invoice beside the sections; empty: the sections are cells */
     private static Lookup in(JsonNode answer, JsonNode schema, List<Section> sections, List<Passage> passages) {
         var values = AnswerValues.of(answer, schema);
-        var hits = search(values, sections);
+        var hits = search(values.stream().map(value -> value.element().isEmpty() ? value : value.withAnySign()).toList(),
+                sections);
+        var rows = ElementRows.of(values, passages.isEmpty() ? List.of() : sections, hits);
         var invoice = new InvoiceLookup(values, passages, sections);
         var anchors = anchors(values, hits);
         var copies = copies(values);
@@ -71,10 +74,14 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
             long position = hits.nearest(anchors.getOrDefault(value.element(), List.of()), 0)
                     .map(Hits.Hit::position)
                     .orElse(0L);
-            int copy = copies.getOrDefault(value.element(), 1);
-            var onPage = hits.nearest(value.terms(), position).filter(_ -> hits.count(value.terms()) >= copy);
+            // A document may write a date once for several rows.
+            int copy = value.isDate() ? 1 : copies.getOrDefault(value.element(), 1);
+            var inRow = Optional.ofNullable(rows.places().get(value.pointer()));
+            var onPage = inRow.or(() -> hits.nearest(value.terms(), position))
+                    .filter(_ -> hits.count(inRow.isPresent() ? value.anySign() : value.terms()) >= copy);
             var inXml = invoice.find(value).filter(_ -> copy == 1);
-            var doubt = onPage.flatMap(_ -> invoice.doubt(value));
+            var doubt = Optional.ofNullable(rows.doubts().get(value.pointer()))
+                    .or(() -> onPage.flatMap(_ -> invoice.doubt(value)));
             doubt.ifPresent(reason -> doubts.put(value.pointer(), reason));
             onPage.or(() -> inXml)
                     .filter(_ -> doubt.isEmpty())

@@ -46,18 +46,14 @@ public record MissingRows(String list, List<Line> lines) {
      */
     public static List<MissingRows> in(JsonNode answer, JsonNode schema, List<Passage> passages) {
         var values = AnswerValues.of(answer, schema);
-        var lists = values.stream()
-                .filter(value -> !value.element().isEmpty())
-                .collect(Collectors.groupingBy(value -> AnswerValues.starred(value.element()),
-                        LinkedHashMap::new, Collectors.toList()));
+        var lists = AnswerValues.byList(values);
         if (lists.isEmpty()) {
             return List.of();
         }
         var sections = Section.of(passages);
         var hits = Lookup.search(values, sections);
         var lines = new TextLines(sections);
-        var placed = lists.values()
-                .stream()
+        var placed = lists.stream()
                 .map(list -> ElementLines.of(list, answer, lines, hits))
                 .filter(elements -> !elements.isEmpty())
                 .toList();

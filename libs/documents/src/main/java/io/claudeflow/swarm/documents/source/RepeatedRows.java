@@ -40,30 +40,40 @@ public final class RepeatedRows {
         if (equal.isEmpty()) {
             return Optional.empty();
         }
-        var hits = Lookup.search(equal.values().stream().flatMap(List::stream).toList(), Section.of(passages));
+        var sections = Section.of(passages);
+        var hits = Lookup.search(
+                equal.values().stream().flatMap(List::stream).map(AnswerValues.Value::withAnySign).toList(), sections);
+        var text = new TextLines(sections);
         return equal.entrySet()
                 .stream()
-                .filter(row -> lines(row.getValue(), hits).filter(lines -> lines < row.getKey().size()).isPresent())
+                .filter(row -> lines(row.getValue(), hits, text).filter(lines -> lines < row.getKey().size()).isPresent())
                 .findFirst()
                 .map(row -> CheckWarning.name(row.getKey().getLast()) + " repeats "
                         + CheckWarning.name(row.getKey().getFirst()) + ", and the document has that row less often");
     }
 
     /** Counts the lines that have the most of the values. Empty: no line has two of them. */
-    private static Optional<Long> lines(List<AnswerValues.Value> row, Hits hits) {
+    private static Optional<Long> lines(List<AnswerValues.Value> row, Hits hits, TextLines text) {
         var values = row.stream()
-                .map(AnswerValues.Value::terms)
-                .distinct()
-                .filter(terms -> hits.count(terms) > 0)
-                .sorted(Comparator.comparingInt(hits::count))
+                .filter(value -> hits.count(value.anySign()) > 0)
+                .sorted(Comparator.comparing(AnswerValues.Value::isDate)
+                        .thenComparingInt(value -> hits.count(value.anySign())))
                 .toList();
         var byValues = values.stream()
                 .limit(1)
-                .flatMap(hits::all)
+                .flatMap(value -> hits.all(value.anySign()))
                 .map(Hits.Hit::position)
                 .distinct()
-                .collect(Collectors.groupingBy(line -> values.stream().filter(terms -> hits.has(terms, line)).count(),
-                        TreeMap::new, Collectors.counting()));
+                .collect(Collectors.groupingBy(line -> values.stream()
+                        .filter(value -> hits.has(value.terms(), line) || value.isDate() && hasNoDate(line, text))
+                        .map(AnswerValues.Value::terms)
+                        .distinct()
+                        .count(), TreeMap::new, Collectors.counting()));
         return Optional.ofNullable(byValues.lastEntry()).filter(most -> most.getKey() > 1).map(Map.Entry::getValue);
+    }
+
+    /** A document may write a date once for several rows. */
+    private static boolean hasNoDate(long position, TextLines text) {
+        return text.shape(text.indexOf(position)).count(LineShape.Kind.DATE) == 0;
     }
 }

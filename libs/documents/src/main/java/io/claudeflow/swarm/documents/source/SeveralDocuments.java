@@ -169,9 +169,8 @@ public final class SeveralDocuments {
     }
 
     private static String sentence(String fields, TextLines.Line line) {
-        var passage = line.section().passage;
         return "the file may have several documents: " + fields + " come again with other values, from "
-                + new MissingRows.Line(passage.file(), passage.page(), line.number(), "", "", 0).place()
+                + line.place()
                 + " on (swarm extract --split gives a row for each)";
     }
 

@@ -23,6 +23,11 @@ final class TextLines {
             return Characters.slice(section.text, start, Math.min(end, start + MAX_CHARS));
         }
 
+        /** Such as "page 2, line 14". */
+        String place() {
+            return new MissingRows.Line(section.passage.file(), section.passage.page(), number, "", "", 0).place();
+        }
+
         String original() {
             return Characters.slice(section.passage.text(), start, Math.min(end, start + MAX_CHARS)).stripTrailing();
         }
