@@ -133,6 +133,17 @@ class RowRequestTest {
     }
 
     @Test
+    void onlyTheRowsOfRecognisedPagesAreDoubtedAsThoseOfScans() {
+        var schema = new ListSchema(World.json(LINES));
+        var answer = new Bookkeeper(LINES, lines(0, 5)).right();
+        var scan = List.of(Passage.ofRecognized("", 1, lines(0, 7)));
+        var text = List.of(new Passage("", 1, lines(0, 7), false), Passage.ofRecognized("", 2, "Thank you"));
+
+        assertTrue(RowRequest.doubtsInScans(answer, schema, scan).getFirst().contains("may lack 2 rows"));
+        assertEquals(List.of(), RowRequest.doubtsInScans(answer, schema, text));
+    }
+
+    @Test
     void anEmptyListCostsOneCallIfTheTableIsNotAskedFor() throws IOException {
         var step = new Bookkeeper(STATEMENT, statement("DE-7", lines(0, 300).replace("Payment ", "Discount")));
         assertWhole(step);

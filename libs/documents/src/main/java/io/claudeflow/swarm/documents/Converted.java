@@ -78,7 +78,7 @@ final class Converted implements Closeable {
             var span = inset == null ? section.source() : inset.source();
             if (span != null) {
                 var kind = inset != null ? inset.kind() : section.picture() ? PictureKind.SCAN : PictureKind.BACKGROUND;
-                pictures.add(new DocumentPicture(at, section.page(), kind, sources.computeIfAbsent(span,
+                pictures.add(new DocumentPicture(at, section.file(), section.page(), kind, sources.computeIfAbsent(span,
                         _ -> new DocumentPicture.Source(section.file().isEmpty() ? name : section.file(), part(span),
                                 null))));
             }

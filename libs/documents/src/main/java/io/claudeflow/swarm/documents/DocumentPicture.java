@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * A picture whose text can be recognised. It holds no pixels. Any thread may use it until its {@link DocumentReader} is closed. Its methods block.
  *
  * @param passage the index of its page among the {@link DocumentReader#passages}
+ * @param file the name of the attachment that has it; empty: the item's own file
  * @param page counted from 1; 0: the file has no pages
  */
-public record DocumentPicture(int passage, int page, PictureKind kind, Source source) {
+public record DocumentPicture(int passage, String file, int page, PictureKind kind, Source source) {
     /** The PDF or the picture file that one or more pictures come from. */
     public static final class Source {
         /** It keeps the digest apart from the plain SHA-256 of the file, which others may know without having the file. */
@@ -30,7 +31,7 @@ public record DocumentPicture(int passage, int page, PictureKind kind, Source so
         private @Nullable String digest;
 
         /** @param prepared the result of {@link Conversion.Job#PICTURE}, if the file has one already */
-        Source(String name, FileVersion file, @Nullable FileVersion prepared) {
+        public Source(String name, FileVersion file, @Nullable FileVersion prepared) {
             this.name = name;
             this.file = file;
             this.prepared = prepared;

@@ -117,7 +117,7 @@ public final class DocumentReader implements Closeable {
         if (isSinglePicture(kind, file)) {
             var prepared = conversions
                     .get(new Input(new Conversion.Request(Conversion.Job.PICTURE, name, List.of()), file));
-            return List.of(new DocumentPicture(0, 0, PictureKind.SCAN,
+            return List.of(new DocumentPicture(0, "", 0, PictureKind.SCAN,
                     new DocumentPicture.Source(name, file, prepared == null ? null : prepared.file())));
         }
         return isPlain(kind, file, options) ? List.of() : convert(Conversion.Job.SECTIONS, name, file).pictures(name);

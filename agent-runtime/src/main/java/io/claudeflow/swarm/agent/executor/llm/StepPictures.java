@@ -10,26 +10,42 @@ import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.PictureKind;
 import io.claudeflow.swarm.kit.text.ShortText;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides which pictures of a document are recognised. Scans always are. A picture within text is read only if the answer gives a reason, so that
- * most tables of PDFs need no recognition at all. Blocks.
+ * Decides which pictures of a document are recognised. Photos and scanned pages always are. A picture within the text of a PDF, or attached to it,
+ * is read only if the answer gives a reason, so that most tables of PDFs need no recognition at all. Blocks.
  *
  * @param all the pictures of the document
- * @param modelSawInsets whether the provider has got the PDF itself, with the pictures within its text
+ * @param isPdf whether the item's own file is a PDF
+ * @param takesPdf whether the provider gets such a PDF itself, with the pictures within its text
  */
-record StepPictures(List<DocumentPicture> all, ItemPictures reader, boolean modelSawInsets) {
+record StepPictures(List<DocumentPicture> all, Reader reader, boolean isPdf, boolean takesPdf) {
     /** Of a long document, the pictures within text are read on this many pages at its beginning, and as many at its end. */
     private static final int PAGES_AT_EACH_END = 2;
     /** A shorter text in a letterhead is a name or a slogan. */
     private static final int MIN_LETTERHEAD_CHARACTERS = 40;
     private static final int QUOTED_CHARS = 60;
 
+    /** Waits for the texts of pictures, as {@link ItemPictures#read} does. */
+    interface Reader {
+        Map<Integer, PictureText> read(List<DocumentPicture> pictures);
+    }
+
     List<DocumentPicture> scans() {
         return all.stream().filter(picture -> picture.kind() == PictureKind.SCAN).toList();
+    }
+
+    /** Whether the scans are read whatever the answer is. */
+    boolean needsScans() {
+        return scans().stream().anyMatch(scan -> !isPdf || scan.file().isEmpty());
+    }
+
+    private boolean modelSawInsets() {
+        return isPdf && takesPdf;
     }
 
     /** Waits for the scans. */
@@ -46,13 +62,13 @@ record StepPictures(List<DocumentPicture> all, ItemPictures reader, boolean mode
         return document.withInsets(reader.read(insets(kind -> !missing.isEmpty() && switch (kind) {
             case SCAN -> false;
             case BACKGROUND, ILLUSTRATION, LETTERHEAD -> true;
-            case LOGO -> lacksName && modelSawInsets;
+            case LOGO -> lacksName && modelSawInsets();
         })));
     }
 
     /** Why an answer with an empty value is to check. An illustration that the model did not get has a warning of its own. */
     Optional<String> doubtOfEmptyValue(JsonNode answer, List<Passage> pages) {
-        if (modelSawInsets || !Gaps.hasEmptyValue(answer)) {
+        if (modelSawInsets() || !Gaps.hasEmptyValue(answer)) {
             return Optional.empty();
         }
         for (var read : reader.read(insets(PictureKind.LETTERHEAD::equals)).entrySet()) {

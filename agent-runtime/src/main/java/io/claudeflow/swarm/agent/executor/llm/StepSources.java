@@ -45,7 +45,7 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
     /** Lets the recognition of the item's scans run beside the model's call. */
     void beginRecognition() {
         try {
-            if (wanted() && recognition.hasService()) {
+            if (wanted() && recognition.hasService() && pictures().needsScans()) {
                 recognition.begin(pictures().scans());
             }
         } catch (IOException e) {
@@ -141,7 +141,9 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
             // The model has answered, with a shell or from the file itself, and that answer is paid for.
             return SourceVerdict.notChecked(String.valueOf(e.getMessage()));
         }
-        var document = pictures.withScans(passages);
+        boolean readsScans = pictures.needsScans() || !pictures.scans().isEmpty()
+                && !Lookup.inDocument(answer, schema, passages).missing().isEmpty();
+        var document = readsScans ? pictures.withScans(passages) : RecognizedDocument.of(passages, Map.of());
         // The first text of an item is never replaced, so it must not lack a page that the next run will read.
         if (document.unread().filter(PictureText.Unread::passing).isEmpty()) {
             output.text(content(), ItemText.of(document.all(), StoredText.MAX_BYTES));
@@ -175,8 +177,8 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
 
     private StepPictures pictures() throws IOException {
         var file = files.items().item() == null ? null : files.base().get(path());
-        return new StepPictures(file == null ? List.of() : reader.pictures(path(), file, options()), recognition,
-                file != null && takesPdf && DocumentKind.of(path(), file) == DocumentKind.PDF);
+        return new StepPictures(file == null ? List.of() : reader.pictures(path(), file, options()), recognition::read,
+                file != null && DocumentKind.of(path(), file) == DocumentKind.PDF, takesPdf);
     }
 
     private DocumentReader.Options options() {
