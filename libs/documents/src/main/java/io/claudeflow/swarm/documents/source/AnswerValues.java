@@ -2,6 +2,7 @@ package io.claudeflow.swarm.documents.source;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -43,6 +44,10 @@ final class AnswerValues {
 
         boolean isNumber() {
             return Term.amount(terms).isPresent();
+        }
+
+        boolean isZeroOrOne() {
+            return Term.amount(terms).filter(amount -> amount.signum() == 0 || amount.equals(BigDecimal.ONE)).isPresent();
         }
 
         boolean isDate() {

@@ -25,6 +25,7 @@ record ElementRows(Map<String, Hits.Hit> places, Map<String, String> doubts) {
                 column.judge(result.places, result.doubts);
                 ImpliedSigns.judge(column.cellsWithAnySign(), dated, lines, result.places, result.doubts);
             });
+            SharedAmounts.judge(rows, lines, result.places, result.doubts);
         }
         return result;
     }

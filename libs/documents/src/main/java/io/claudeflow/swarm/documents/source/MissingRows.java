@@ -57,7 +57,7 @@ public record MissingRows(String list, List<Line> lines) {
                 .map(list -> ElementLines.of(list, answer, lines, hits))
                 .filter(elements -> !elements.isEmpty())
                 .toList();
-        var owned = new BitSet();
+        var owned = linesOfOtherFields(values, hits, lines);
         placed.forEach(elements -> elements.forEach(element -> element.ownedLines(lines).forEach(owned::set)));
         var pointers = placed.stream()
                 .flatMap(List::stream)
@@ -67,6 +67,20 @@ public record MissingRows(String list, List<Line> lines) {
                 .flatMap(elements -> describe(SimilarLines.to(elements, lines, owned), elements, lines).stream())
                 .flatMap(rows -> rows.withoutUnplaced(answer, pointers).stream())
                 .toList();
+    }
+
+    /** Returns the lines whose amounts all belong to fields outside lists, as the line of a statement's opening balance does. */
+    private static BitSet linesOfOtherFields(List<AnswerValues.Value> values, Hits hits, TextLines lines) {
+        var explained = new BitSet();
+        values.stream()
+                .filter(value -> value.element().isEmpty() && value.isNumber())
+                .map(AnswerValues.Value::terms)
+                .distinct()
+                .flatMap(hits::all)
+                .filter(hit -> !hit.section().text.substring(hit.start(), hit.end()).matches("\\d+"))
+                .collect(Collectors.groupingBy(hit -> lines.indexOf(hit.position()), Collectors.counting()))
+                .forEach((line, count) -> explained.set(line, count == lines.shape(line).count(LineShape.Kind.AMOUNT)));
+        return explained;
     }
 
     /** An empty list shows no shape, so it is suspected of lacking the document's longest table with amounts. */

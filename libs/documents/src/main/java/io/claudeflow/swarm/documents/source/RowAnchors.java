@@ -57,7 +57,7 @@ final class RowAnchors {
     static List<Row> of(List<Value> values, TextLines lines, Hits hits) {
         var elements = values.stream()
                 .collect(Collectors.groupingBy(Value::element, LinkedHashMap::new,
-                        Collectors.toMap(Value::field, value -> value)));
+                        Collectors.toMap(Value::field, value -> value, (first, _) -> first, LinkedHashMap::new)));
         elements.values().removeIf(element -> element.size() < 2);
         var search = new RowAnchors(values, lines, hits);
         // An element that is whole on one line must not lose that line to an element with a wrong value.
@@ -68,7 +68,7 @@ final class RowAnchors {
                 : List.of();
     }
 
-    private void placeAll(Map<String, Map<String, Value>> elements, boolean onlyWhole) {
+    private void placeAll(Map<String, ? extends Map<String, Value>> elements, boolean onlyWhole) {
         int previous = 0;
         for (var element : elements.entrySet()) {
             if (!rows.containsKey(element.getKey())) {

@@ -4,7 +4,6 @@ import io.claudeflow.swarm.documents.source.AnswerValues.Value;
 import io.claudeflow.swarm.documents.source.Hits.Hit;
 import io.claudeflow.swarm.documents.source.LineShape.Kind;
 import io.claudeflow.swarm.documents.source.RowAnchors.Row;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -85,7 +84,7 @@ final class RowColumn {
                         && 2 * strays.size() >= elsewhere;
         boolean varies = filled().mapToObj(row -> value(row).map(Value::terms)).distinct().count() > 1;
         strays.stream()
-                .filter(stray -> isColumn && (varies || !isPlainNumber(stray.value()))
+                .filter(stray -> isColumn && (varies || !stray.value().isZeroOrOne())
                         && (!mayBeLeftOut(stray) || hasOwnCell(stray)))
                 .forEach(stray -> doubts.put(stray.value().pointer(), "it is not in its own row, but in the row of "
                         + CheckWarning.name(rows.get(stray.place().row()).element()) + " ("
@@ -200,13 +199,7 @@ final class RowColumn {
 
     /** A document may write a date, a text or any other value once for several rows, and may leave out a quantity of 1 or an amount of 0. */
     private boolean mayBeLeftOut(Stray stray) {
-        return hasSameValue(stray.row(), stray.row() - 1) || isPlainNumber(stray.value()) || !stray.value().isNumber();
-    }
-
-    private static boolean isPlainNumber(Value value) {
-        return Term.amount(value.terms())
-                .filter(amount -> amount.signum() == 0 || amount.equals(BigDecimal.ONE))
-                .isPresent();
+        return hasSameValue(stray.row(), stray.row() - 1) || stray.value().isZeroOrOne() || !stray.value().isNumber();
     }
 
     /** Whether the row has something else where the other row has the value. */
@@ -217,7 +210,7 @@ final class RowColumn {
                 .limit(RowAnchors.REACH + 1)
                 .map(offset -> first + side * offset)
                 .toArray();
-        if (stray.value().isNumber() && !isPlainNumber(stray.value())) {
+        if (stray.value().isNumber() && !stray.value().isZeroOrOne()) {
             // The row has more numbers than the other fields account for.
             return IntStream.of(own)
                     .anyMatch(line -> figures(line) >= figures(other.line())
@@ -225,7 +218,7 @@ final class RowColumn {
                                     && lines.shape(line).parts().size() > othersOn(stray.row(), line));
         }
         // Recognition often overlooks a single digit.
-        boolean overlooked = isPlainNumber(stray.value()) && other.hit().section().passage.recognized();
+        boolean overlooked = stray.value().isZeroOrOne() && other.hit().section().passage.recognized();
         return !overlooked && distance(other) < own.length && part(other).filter(part -> isBelow(part, other.line(), own[distance(other)],
                 stray.value())).isPresent();
     }

@@ -35,8 +35,11 @@ final class SimilarLines {
     private static final Pattern SUM = words(
             "totaa?l[es]?|sum|suma|somme|balance|saldo|amount due|\\p{L}{0,20}summe|gesamt\\p{L}*+|"
                     + "(?:rechnungs|end|netto|brutto|zahl)betrag|razem|итого|合計|合计");
-    private static final Pattern TAX = Pattern
-            .compile("(?i)\\W*+(?:vat|gst|(?:sales )?tax|umsatzsteuer|mehrwertsteuer|ust|mwst|tva|iva|btw)\\b");
+    private static final String TAXES = "vat|gst|(?:sales )?tax|umsatzsteuer|mehrwertsteuer|ust|mwst|tva|iva|btw";
+    private static final Pattern TAX = Pattern.compile("(?i)\\W*+(?:" + TAXES + ")\\b");
+    private static final Pattern TAX_HEADING = words(TAXES + "|steuer\\p{L}*+");
+    /** The summary of the taxes has at most this many lines below its heading. */
+    private static final int TAX_LINES = 4;
     private static final Pattern RULE = Pattern.compile("[|:\\h]*+---[-|:\\h]*+");
     private static final Pattern LABEL = Pattern.compile("\\h*+(?:<[^\\s>]++|[^:\\d]{1,40}+:)");
 
@@ -186,7 +189,7 @@ final class SimilarLines {
                 var shape = lines.shape(at);
                 if (!sumsAreRows && near && isSum(at, shape)) {
                     ended = !isCarried(text(at));
-                } else if (resembles(at, near ? models : distinctive) && mayBeRow(at, shape)) {
+                } else if ((near ? resembles(at, models) : resemblesFromAfar(at, distinctive)) && mayBeRow(at, shape)) {
                     similar.set(at);
                     lastRow = at;
                 }
@@ -196,6 +199,16 @@ final class SimilarLines {
 
     private boolean resembles(int line, List<Integer> others) {
         return others.stream().anyMatch(row -> lines.shape(row).admits(lines.shape(line), lines.onSamePage(row, line)));
+    }
+
+    /** Away from the table, a line has to begin as its rows do, and must not belong to the summary of the taxes. */
+    private boolean resemblesFromAfar(int line, List<Integer> others) {
+        return others.stream()
+                .anyMatch(row -> resembles(line, List.of(row))
+                        && lines.shape(row).parts().getFirst().kind() == lines.shape(line).parts().getFirst().kind())
+                && IntStream.range(Math.max(elements.getLast().line() + 1, line - TAX_LINES), line)
+                        .noneMatch(above -> lines.shape(above).figures() == 0 && TAX_HEADING.matcher(text(above)).find()
+                                && !header.contains(TextSearch.fold(text(above))));
     }
 
     private boolean mayBeRow(int line, LineShape shape) {

@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds all wanted texts in one pass over a section. The sorted texts serve as a trie. A line consists of cells that are at least two spaces
@@ -20,6 +21,7 @@ final class TextSearch {
     private static final int MAX_OPEN_CELLS = 256;
     private static final int GROUP_DIGITS = 3;
     static final Pattern IBAN = Pattern.compile("[a-z]{2}\\d\\d\\w{11,30}");
+    private static final Pattern AMOUNT = Pattern.compile("[-+]?\\p{Sc}?\\d[\\d.,]{0,20}[.,]\\d\\d\\b");
     private static final Pattern FURTHER_PART = Pattern.compile("[-/]\\p{L}*+\\d");
     private static final Pattern FURTHER_GROUP = Pattern.compile(" \\d{1,4}(?![\\w.,])");
 
@@ -116,13 +118,27 @@ final class TextSearch {
         }
         continueFromAbove(start - lineStart, end - lineStart);
         int at = start;
+        boolean wraps = false;
         while (at < end) {
+            // Without gaps between the columns, a description ends before the first amount, and may go on below.
+            if (!wraps && at > start && !open.isEmpty() && text.charAt(at - 1) == ' '
+                    && AMOUNT.matcher(text).region(at, end).lookingAt()) {
+                wraps = true;
+                endCell(start, at);
+            }
             at = Characters.isSignificant(text.codePointAt(at)) ? advance(at, start) : at + 1;
         }
-        if (!open.isEmpty() && above.size() < MAX_OPEN_CELLS) {
-            above.put(start - lineStart, new Cell(line, end - lineStart, List.copyOf(open)));
-        }
+        endCell(start, end);
         return end;
+    }
+
+    private void endCell(int start, int end) {
+        if (!open.isEmpty() && above.size() < MAX_OPEN_CELLS) {
+            above.merge(start - lineStart, new Cell(line, end - lineStart, List.copyOf(open)),
+                    (old, last) -> old.line() < line
+                            ? last
+                            : new Cell(line, last.endColumn(), Stream.concat(old.open().stream(), open.stream()).toList()));
+        }
     }
 
     /** "Part 1" and a quantity of 2 in the next cell are not "Part 12". Only the groups of an IBAN may be that far apart. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -111,6 +112,20 @@ class ElementRowsTest {
     void aMinusThatNothingShowsIsNotFound() {
         assertEquals(List.of("/1/amount"), lookUp("Shop 5 13, Cafe -6 14, Rent 7 15",
                 "13.03.2024  Shop  5.00¶14.03.2024  Cafe  6.00¶15.03.2024  Rent  7.00").missing());
+    }
+
+    @Test
+    void twoFieldsShareACellOnlyIfTheRowHasNoOther() {
+        var answer = Json.read("""
+                [{"name": "Bolt", "price": 2.5, "sum": 5}, {"name": "Nuts", "price": 3.5, "sum": 3.5}]""", JsonNode.class);
+        Function<String, Map<String, String>> doubts = row -> Lookup
+                .inDocument(answer, MissingNode.getInstance(), page("Bolt  2  2.50  5.00¶" + row))
+                .doubts();
+
+        assertEquals(Map.of(), doubts.apply("Nuts  1  3.50  3.50"));
+        assertEquals(Map.of(), doubts.apply("Nuts           3.50"));
+        assertEquals(Map.of("/1/sum", "its row (page 1, line 2) has it only once, and [1].price has it too"),
+                doubts.apply("Nuts  2  3.50  7.00"));
     }
 
     @Test

@@ -93,6 +93,7 @@ class LookupTest {
             Flour 12.5 kg  12  34  123 | "flour 12,5kg" | "Flour 125 kg", "1234", "00123"
             请付款给北京公司共100元 | "北京公司", 100 | "上海公司"
             Acme Trading    Number 7¶                Page 1¶Company Ltd     Due now | "Acme Trading Company Ltd" | "Acme Trading Due"
+            Transfer of the renewed 403,39 10.000,00¶interest | "Transfer of the renewed interest" | "Transfer of interest"
             paid to Acme Tra-¶ding today | "Acme Trading" | "Acme today"
             """)
     void findsAValueInAnyNotationButNoOtherValue(String text, String present, String absent) {

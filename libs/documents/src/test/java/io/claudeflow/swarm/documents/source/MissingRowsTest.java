@@ -73,6 +73,16 @@ class MissingRowsTest {
     }
 
     @Test
+    void theSummaryOfTheTaxesAndTheLinesOfOtherFieldsAreNoRows() {
+        var items = "\"lines\": [{\"name\": \"Tea\", \"sum\": 5}, {\"name\": \"Jam\", \"sum\": 9}]";
+        var receipt = "Tea  2  2.50  5.00\nJam  3  3.00  9.00\nTotal  14.00\n%sSR   6  13.21  0.79";
+
+        assertEquals(1, missing("{" + items + "}", receipt.formatted("")).size());
+        assertEquals(List.of(), missing("{" + items + "}", receipt.formatted("GST summary\n")));
+        assertEquals(List.of(), missing("{\"net\": 13.21, \"tax\": 0.79, " + items + "}", receipt.formatted("")));
+    }
+
+    @Test
     void aReceiptEndsAtItsSum() {
         var receipt = "Tea      2.50\nCake     4.00\nTea      2.50\nTotal    9.00\nCash    10.00\nChange   1.00";
         var answer = "{\"lines\": [{\"name\": \"Tea\", \"price\": 2.5}, {\"name\": \"Cake\", \"price\": 4}]}";
