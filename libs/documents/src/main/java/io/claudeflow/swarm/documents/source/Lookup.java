@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * named by their JSON pointers, in the order of the answer.
  *
  * @param missing the values that were looked up and are not in the text
- * @param doubts the reasons for those of the missing values that the text has, but at a place that does not count
+ * @param doubts the reasons for those of the missing values that stand at a place that does not count, or for which a picture has a similar one
  * @param openDates those of the found values that are only one of two readings of a date such as 06/10/2026
  * @param emptyAnswer whether the answer has nothing but nulls and blank strings
  */
@@ -64,6 +64,7 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
                 sections);
         var rows = ElementRows.of(values, passages.isEmpty() ? List.of() : sections, hits);
         var invoice = new InvoiceLookup(values, passages, sections);
+        var pictures = new PictureReading(sections);
         var anchors = anchors(values, hits);
         var copies = copies(values);
         var found = new LinkedHashMap<String, Place>();
@@ -78,10 +79,12 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
             int copy = value.isDate() ? 1 : copies.getOrDefault(value.element(), 1);
             var inRow = Optional.ofNullable(rows.places().get(value.pointer()));
             var onPage = inRow.or(() -> hits.nearest(value.terms(), position))
-                    .filter(_ -> hits.count(inRow.isPresent() ? value.anySign() : value.terms()) >= copy);
+                    .filter(_ -> hits.count(inRow.isPresent() ? value.anySign() : value.terms()) >= copy)
+                    .or(() -> copy == 1 ? pictures.lookAlike(value) : Optional.empty());
             var inXml = invoice.find(value).filter(_ -> copy == 1);
             var doubt = Optional.ofNullable(rows.doubts().get(value.pointer()))
-                    .or(() -> onPage.flatMap(_ -> invoice.doubt(value)));
+                    .or(() -> onPage.flatMap(_ -> invoice.doubt(value)))
+                    .or(() -> onPage.isEmpty() && inXml.isEmpty() && hits.count(value.terms()) == 0 ? pictures.doubt(value) : Optional.empty());
             doubt.ifPresent(reason -> doubts.put(value.pointer(), reason));
             onPage.or(() -> inXml)
                     .filter(_ -> doubt.isEmpty())

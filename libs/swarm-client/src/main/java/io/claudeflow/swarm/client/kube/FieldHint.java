@@ -2,6 +2,7 @@ package io.claudeflow.swarm.client.kube;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.text.EditDistance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,31 +62,12 @@ final class FieldHint {
         String best = null;
         int distance = CLOSE;
         for (var candidate : allowed) {
-            int apart = distance(name.toLowerCase(java.util.Locale.ROOT), candidate.toLowerCase(java.util.Locale.ROOT));
+            int apart = EditDistance.between(name.toLowerCase(java.util.Locale.ROOT), candidate.toLowerCase(java.util.Locale.ROOT));
             if (apart < distance) {
                 distance = apart;
                 best = candidate;
             }
         }
         return Optional.ofNullable(best);
-    }
-
-    /** Edit distance (Levenshtein 1966). */
-    private static int distance(String a, String b) {
-        var row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= a.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int above = row[j];
-                int change = a.charAt(i - 1) == b.charAt(j - 1) ? diagonal : diagonal + 1;
-                row[j] = Math.min(change, Math.min(above, row[j - 1]) + 1);
-                diagonal = above;
-            }
-        }
-        return row[b.length()];
     }
 }
