@@ -12,6 +12,7 @@ import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import io.claudeflow.swarm.neural.adapter.download.ModelHub;
+import io.claudeflow.swarm.neural.model.BuiltInModels;
 import io.claudeflow.swarm.neural.replication.Replicas;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 record NeuralConfig(String cluster, String clusterUid, String host, int monitoringPort, Path data, String acceleration,
         boolean training, int ordinal, Duration syncInterval, @Nullable S3Storage storage, Certificates certificates,
-        Tracer tracer, TimeoutScale timeoutScale, Outbound outbound, ModelHub hub, boolean onlyRecognition) {
+        Tracer tracer, TimeoutScale timeoutScale, Outbound outbound, ModelHub hub, boolean onlyRecognition,
+        BuiltInModels builtIns) {
     /** Throws ConfigException, which names every problem at once. */
     static NeuralConfig from(Environment environment) {
         var settings = Settings.of(environment.variables(), NeuralVariables.PREFIX);
@@ -42,7 +44,8 @@ record NeuralConfig(String cluster, String clusterUid, String host, int monitori
                 Certificates.from(settings, environment),
                 OtlpTracer.from(settings, "swarm-neural"), TimeoutScale.from(settings),
                 Outbound.from(settings, environment), ModelHub.from(settings),
-                settings.flag(NeuralVariables.ONLY_RECOGNITION, false));
+                settings.flag(NeuralVariables.ONLY_RECOGNITION, false),
+                new BuiltInModels(settings.text(NeuralVariables.RECOGNITION_MODELS, "")));
         settings.check();
         return config;
     }

@@ -34,9 +34,11 @@ import io.claudeflow.swarm.neural.adapter.http.HttpApiServer;
 import io.claudeflow.swarm.neural.adapter.http.InferenceRoutes;
 import io.claudeflow.swarm.neural.adapter.http.ModelRoutes;
 import io.claudeflow.swarm.neural.adapter.http.PrimaryRoutes;
+import io.claudeflow.swarm.neural.adapter.http.RecognitionRoutes;
 import io.claudeflow.swarm.neural.adapter.http.SyncRoutes;
 import io.claudeflow.swarm.neural.adapter.onnx.OnnxEngine;
 import io.claudeflow.swarm.neural.adapter.onnx.ResidualNetwork;
+import io.claudeflow.swarm.neural.adapter.picture.ImageIoDecoder;
 import io.claudeflow.swarm.neural.adapter.volume.ModelBackup;
 import io.claudeflow.swarm.neural.adapter.volume.VolumeStore;
 import io.claudeflow.swarm.neural.command.CommandHandler;
@@ -44,6 +46,7 @@ import io.claudeflow.swarm.neural.inference.InferenceService;
 import io.claudeflow.swarm.neural.model.ModelImporter;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.StoredVersions;
+import io.claudeflow.swarm.neural.recognition.RecognitionService;
 import io.claudeflow.swarm.neural.replication.Mirror;
 import io.claudeflow.swarm.neural.series.LoadHistory;
 import io.claudeflow.swarm.neural.sync.Aggregator;
@@ -84,6 +87,7 @@ public final class NeuralVerticle extends ServiceVerticle {
         var workers = new WorkerPool("neural", "requests", 2 * cores, 256);
         // Embeddings take seconds, and must not hold up other requests.
         var embedders = new WorkerPool("neural", "embeddings", 2 * cores, 256);
+        var readers = new WorkerPool("neural", "pictures", Math.min(cores, RecognitionService.MAX_READERS), 256);
         var loaders = new WorkerPool("neural", "downloads", 8, 1_024);
         var trainers = new WorkerPool("neural", "training", 1, 64);
 
@@ -97,7 +101,8 @@ public final class NeuralVerticle extends ServiceVerticle {
         var mirror = config.primary() ? null : new Mirror(replicas, versions, store);
         var downloader = new ModelDownloader(config.data().resolve("s3"), config.storage(), config.outbound(),
                 config.hub());
-        var models = new ModelRegistry(versions, new ModelImporter(downloader, store, engine, clock),
+        var models = new ModelRegistry(versions, config.builtIns(),
+                new ModelImporter(downloader, store, engine, clock),
                 mirror == null ? null : mirror::fetch, loaders, clock,
                 () -> bus.publish(NeuralChannels.EVENTS, new NeuralEvent.ModelsChanged(config.clusterUid())));
         var inference = new InferenceService(engine, store, runners, metrics);
@@ -125,6 +130,8 @@ public final class NeuralVerticle extends ServiceVerticle {
         var credentials = new CredentialsFeed(bus, config.clusterUid(), callers);
         var routes = new HashMap<>(new InferenceRoutes(commands, models).routes(() -> health().ready()));
         routes.putAll(new AnalysisRoutes(commands).routes());
+        var recognitions = new RecognitionService(models, inference, new ImageIoDecoder(), readers);
+        routes.putAll(new RecognitionRoutes(recognitions).routes());
         var primary = new PrimaryRoutes(new ModelRoutes(models, trainings, history, workers).routes(), replicas);
         routes.putAll(primary.routes());
         routes.putAll(new SyncRoutes(config.syncInterval().isPositive(), models, samples, replicas, rounds, workers)
@@ -147,7 +154,7 @@ public final class NeuralVerticle extends ServiceVerticle {
                 }).mapEmpty(), _ -> vertx.<Boolean>executeBlocking(() -> {
                     trainings.close();
                     inference.close();
-                    List.of(peers, trainers, loaders, workers, embedders, runners).forEach(WorkerPool::close);
+                    List.of(peers, trainers, loaders, workers, embedders, readers, runners).forEach(WorkerPool::close);
                     return true;
                 }, false).mapEmpty())
                 .consumer("credentials", credentials::start, callers::known)

@@ -18,6 +18,7 @@ import io.claudeflow.swarm.neural.adapter.onnx.ResidualNetwork;
 import io.claudeflow.swarm.neural.adapter.volume.VolumeStore;
 import io.claudeflow.swarm.neural.command.CommandHandler;
 import io.claudeflow.swarm.neural.inference.InferenceService;
+import io.claudeflow.swarm.neural.model.BuiltInModels;
 import io.claudeflow.swarm.neural.model.ModelImporter;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
 import io.claudeflow.swarm.neural.model.StoredVersions;
@@ -48,7 +49,7 @@ class LoadMonitorIT {
         try (var workers = new WorkerPool("neural", "requests", 2, 256);
                 var runners = new WorkerPool("neural", "inference", 2, 256);
                 var inference = new InferenceService(engine, store, runners, new NeuralMetrics("cpu"))) {
-            var models = new ModelRegistry(new StoredVersions(store),
+            var models = new ModelRegistry(new StoredVersions(store), new BuiltInModels(""),
                     new ModelImporter(
                             new ModelDownloader(folder, null, Outbound.DIRECT, ModelHub.from(Settings.of(Map.of()))),
                             store, engine, clock),

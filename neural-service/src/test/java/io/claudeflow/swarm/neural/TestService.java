@@ -34,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -85,14 +86,20 @@ final class TestService implements AutoCloseable {
 
     /** One of the replicas on that bus; closing the first one closes the bus. */
     TestService(Vertx vertx, int ordinal, Path folder, DeclaredModel... models) {
+        this(vertx, ordinal, folder, Map.of(), models);
+    }
+
+    /** @param variables are added to the service's environment */
+    TestService(Vertx vertx, int ordinal, Path folder, Map<String, String> variables, DeclaredModel... models) {
         this.vertx = vertx;
         this.ordinal = ordinal;
         bus = new Bus(vertx);
-        service = new NeuralVerticle(new Environment(Map.of(MeshVariables.CLUSTER, "demo",
+        var all = new HashMap<>(variables);
+        all.putAll(Map.of(MeshVariables.CLUSTER, "demo",
                 MeshVariables.CLUSTER_UID, UID, MeshVariables.POD_IP, host,
                 MeshVariables.POD_NAME, "demo-neural-" + ordinal, NeuralVariables.SYNC_INTERVAL, "500ms",
-                NeuralVariables.DATA, "/", NeuralVariables.TRAINING, "true", NeuralVariables.ACCELERATION, "wasm-simd"),
-                folder));
+                NeuralVariables.DATA, "/", NeuralVariables.TRAINING, "true", NeuralVariables.ACCELERATION, "wasm-simd"));
+        service = new NeuralVerticle(new Environment(all, folder));
         if (ordinal == 0) {
             bus.serve(HivemindChannels.replica(0), (request, _) -> Future.succeededFuture(hivemind(request.command())))
                     .await();

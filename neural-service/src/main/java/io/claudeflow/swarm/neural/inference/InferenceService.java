@@ -28,6 +28,8 @@ public final class InferenceService implements AutoCloseable {
     private final InferenceMetrics metrics;
     private final Map<Key, Batcher> batchers = new HashMap<>();
     private final Map<TokenizerKey, LazyTokenizer> tokenizers = new ConcurrentHashMap<>();
+    /** By the digest of the file. A list takes about 1 MB, and stays loaded. */
+    private final Map<String, List<String>> characters = new ConcurrentHashMap<>();
 
     private record Key(String model, String digest) {}
 
@@ -73,6 +75,12 @@ public final class InferenceService implements AutoCloseable {
                         version.embeddingOrDefault()),
                 key -> new LazyTokenizer(() -> engine.tokenizer(store.file(key.model(), key.digest()), key.settings())))
                 .encode(text);
+    }
+
+    /** The text of each class of a model that recognises text. Blocks. */
+    public List<String> characters(ServedModel model) {
+        return characters.computeIfAbsent(Objects.requireNonNull(model.version().vocabulary()),
+                digest -> engine.characters(store.file(model.name(), digest)));
     }
 
     /** Aborts overdue runs and unloads idle models. Does not block. */

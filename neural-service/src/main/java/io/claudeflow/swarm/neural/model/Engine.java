@@ -24,6 +24,9 @@ public interface Engine {
 
     Tokenizer tokenizer(Path vocabulary, EmbeddingSettings settings);
 
+    /** Reads the inference.yml of a model that recognises text, and returns the text of each class. The first class is the empty blank, and the last is the space. */
+    List<String> characters(Path settings);
+
     /** A loaded tokenizer. Close it when no thread uses it. */
     interface Tokenizer extends AutoCloseable {
         /** The ids of the text's first tokens, with the model's special tokens. */

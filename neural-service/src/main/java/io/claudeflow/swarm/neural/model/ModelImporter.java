@@ -18,6 +18,7 @@ public final class ModelImporter {
     /** In bytes, with the files of its weights. */
     public static final long LARGEST_MODEL = 1L << 30;
     private static final long LARGEST_VOCABULARY = 32L << 20;
+    private static final String CHARACTERS = "inference.yml";
 
     private final ModelSource source;
     private final ModelStore store;
@@ -45,7 +46,11 @@ public final class ModelImporter {
             var type = ModelType.of(model.type());
             var version = new ModelVersion(number, type, digest, null, null, signature(name, digest, type),
                     model.shownPath(), clock.instant(), null);
-            return type == ModelType.EMBEDDING ? withTokenizer(name, folder, version) : version;
+            return switch (type) {
+                case EMBEDDING -> withTokenizer(name, folder, version);
+                case TEXT_RECOGNITION -> withCharacters(name, folder, version);
+                default -> version;
+            };
         } catch (IOException e) {
             throw new SwarmException(NeuralCodes.MODEL_NOT_LOADED, String.valueOf(e.getMessage()), e);
         }
@@ -71,11 +76,24 @@ public final class ModelImporter {
                 try (var tokenizer = engine.tokenizer(store.file(model, found.get()), settings)) {
                     var _ = tokenizer.encode("A text with a rare sign: \u2e3b");
                 }
-                return version.withTokenizer(found.get(), settings);
+                return version.withVocabulary(found.get(), settings);
             }
         }
         throw new FileNotFoundException("an embedding model needs its tokenizer.json or vocab.txt in the same folder, "
                 + "or one above if that folder is onnx; neither can be read there");
+    }
+
+    private ModelVersion withCharacters(String model, ModelFolder folder, ModelVersion version) throws IOException {
+        var file = folder.find(CHARACTERS, path -> fetch(model, path, LARGEST_VOCABULARY))
+                .orElseThrow(() -> new FileNotFoundException("a model that recognises text needs its " + CHARACTERS
+                        + " in the same folder, which cannot be read there"));
+        int listed = engine.characters(store.file(model, file)).size();
+        int classes = version.signature().outputs().getFirst().width();
+        if (classes != Signature.ANY && classes != listed) {
+            throw new SwarmException(NeuralCodes.INVALID_MODEL, "it has " + classes + " classes, but its " + CHARACTERS
+                    + " describes " + listed + "; use the file of the model's export");
+        }
+        return version.withVocabulary(file, null);
     }
 
     private String fetch(String model, String path, long most) throws IOException {
@@ -95,6 +113,10 @@ public final class ModelImporter {
         if (type == ModelType.EMBEDDING) {
             throw new SwarmException(NeuralCodes.INVALID_MODEL,
                     "an embedding model needs its tokenizer.json or vocab.txt: give it a path in spec.neural.models");
+        }
+        if (type == ModelType.TEXT_RECOGNITION) {
+            throw new SwarmException(NeuralCodes.INVALID_MODEL, "a model that recognises text needs its " + CHARACTERS
+                    + ": give it a path in spec.neural.models");
         }
         try {
             var digest = converted(model, store.add(model, new ByteArrayInputStream(file), LARGEST_MODEL), location -> {

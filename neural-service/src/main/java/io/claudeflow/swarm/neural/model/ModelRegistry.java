@@ -39,6 +39,7 @@ public final class ModelRegistry {
     private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(10);
 
     private final StoredVersions versions;
+    private final BuiltInModels builtIns;
     private final @Nullable Consumer<DeclaredModel> primary;
     private final ModelImporter importer;
     private final WorkerPool loaders;
@@ -56,9 +57,9 @@ public final class ModelRegistry {
      * @param primary copies a model from the primary replica; null if this replica is the primary, which imports a model from its path
      * @param changed called when the status of a model has changed
      */
-    public ModelRegistry(StoredVersions versions, ModelImporter importer, @Nullable Consumer<DeclaredModel> primary,
-            WorkerPool loaders, InstantSource clock,
-            Runnable changed) {
+    public ModelRegistry(StoredVersions versions, BuiltInModels builtIns, ModelImporter importer,
+            @Nullable Consumer<DeclaredModel> primary, WorkerPool loaders, InstantSource clock, Runnable changed) {
+        this.builtIns = builtIns;
         this.versions = versions;
         this.histories = versions.all();
         this.primary = primary;
@@ -83,7 +84,7 @@ public final class ModelRegistry {
                     () -> all.put(model.name(), withDefaultSource(model)));
         }
         var declaredNames = Set.copyOf(all.keySet());
-        BuiltInModels.ALL.forEach(builtIn -> all.putIfAbsent(builtIn.name(), builtIn));
+        builtIns.all().forEach(builtIn -> all.putIfAbsent(builtIn.name(), builtIn));
         declared = all;
         failures.keySet().retainAll(Set.copyOf(all.values()));
         all.values()
@@ -125,7 +126,7 @@ public final class ModelRegistry {
 
     /** Returns the reason to refuse a declaration, if its name belongs to a built-in model or to the stored versions of other agents. */
     private Optional<String> nameConflict(DeclaredModel model) {
-        if (!model.agents().isEmpty() && BuiltInModels.named(model.name()).isPresent()) {
+        if (!model.agents().isEmpty() && builtIns.named(model.name()).isPresent()) {
             return Optional.of("a built-in model has this name; choose another one");
         }
         return Optional.ofNullable(histories.get(model.name()))
@@ -140,7 +141,7 @@ public final class ModelRegistry {
 
     /** Fills in a declaration without a path with the type, path and checksum of the built-in or pushed model of the same name. */
     private DeclaredModel withDefaultSource(DeclaredModel model) {
-        return BuiltInModels.named(model.name())
+        return builtIns.named(model.name())
                 .or(() -> pushed(model.name()))
                 .filter(_ -> model.path().isEmpty())
                 .map(sameName -> new DeclaredModel(sameName.name(), sameName.type(), sameName.path(), sameName.sha256(),

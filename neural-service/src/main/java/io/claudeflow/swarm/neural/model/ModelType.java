@@ -12,6 +12,10 @@ public enum ModelType {
     PREDICTION,
     OPTIMIZATION,
     EMBEDDING,
+    /** Finds the lines of text in a picture. */
+    TEXT_DETECTION,
+    /** Reads the picture of one line. */
+    TEXT_RECOGNITION,
     /** Served by the Open Inference Protocol only. */
     OTHER;
 
@@ -19,6 +23,8 @@ public enum ModelType {
     public static final int WIDEST = 1_024;
     /** The number of features that describe a task at an agent. */
     public static final int COST_FEATURES = 256;
+    /** The height in pixels at which a line of text is read. */
+    public static final int LINE_HEIGHT = 48;
     private static final Set<String> BERT_INPUTS = Set.of("input_ids", "attention_mask", "token_type_ids");
 
     /** Specs may use any word. */
@@ -28,6 +34,11 @@ public enum ModelType {
 
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether the service has its own small network for this type, which it can train. */
+    public boolean trainable() {
+        return this == PATTERN_RECOGNITION || this == PREDICTION || this == OPTIMIZATION;
     }
 
     /** Throws InvalidModel if a model with that signature cannot be of this type. */
@@ -48,11 +59,29 @@ public enum ModelType {
                     && !out.isEmpty() && out.getFirst().hasRows(DataType.FP32, 3)
                             ? ""
                             : "the INT64 inputs of BERT to FP32[-1, -1, dimensions]";
+            case TEXT_DETECTION -> takesPictures(signature, Signature.ANY, 4)
+                    ? ""
+                    : "FP32[-1, 3, -1, -1] to FP32[-1, 1, -1, -1]";
+            case TEXT_RECOGNITION -> takesPictures(signature, LINE_HEIGHT, 3)
+                    ? ""
+                    : "FP32[-1, 3, " + LINE_HEIGHT + ", -1] to FP32[-1, -1, classes]";
             case OTHER -> "";
         };
         if (!needed.isEmpty()) {
             throw new SwarmException(NeuralCodes.INVALID_MODEL, "it maps " + in + " to " + out + ", but type " + word()
                     + " needs " + needed + "; without a type any signature is served");
         }
+    }
+
+    /** Whether the model takes colour pictures of that height and of any width, and has one output of that rank. */
+    private static boolean takesPictures(Signature signature, long height, int outputRank) {
+        if (signature.inputs().size() != 1 || signature.outputs().size() != 1) {
+            return false;
+        }
+        var in = signature.inputs().getFirst();
+        var out = signature.outputs().getFirst();
+        return in.datatype() == DataType.FP32 && in.shape().size() == 4 && in.shape().get(1) == 3
+                && (in.shape().get(2) == height || in.shape().get(2) == Signature.ANY) && in.width() == Signature.ANY
+                && out.datatype() == DataType.FP32 && out.shape().size() == outputRank;
     }
 }

@@ -10,9 +10,9 @@ import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 public record ServedModel(String name, ModelVersion version, int maxBatch) {
     private static final int BATCH = 64;
 
-    /** Requests are not batched by default for an unknown model, whose rows may depend on each other, or for embeddings, where it saves nothing. */
+    /** Requests are not batched by default for an unknown model, whose rows may depend on each other, or for embeddings and pictures, where it saves nothing. */
     static ServedModel of(DeclaredModel model, ModelVersion version) {
-        int usual = version.type() == ModelType.OTHER || version.type() == ModelType.EMBEDDING ? 1 : BATCH;
+        int usual = version.type().trainable() ? BATCH : 1;
         int asked = model.maxBatch() > 0 ? model.maxBatch() : usual;
         return new ServedModel(model.name(), version, version.signature().batches() ? asked : 1);
     }

@@ -5,7 +5,6 @@ import io.claudeflow.swarm.kit.text.EnumNames;
 import io.claudeflow.swarm.neural.inference.InferenceService;
 import io.claudeflow.swarm.neural.model.Limits;
 import io.claudeflow.swarm.neural.model.ModelRegistry;
-import io.claudeflow.swarm.neural.model.ModelType;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
 import io.claudeflow.swarm.neural.model.ServedModel;
 import io.claudeflow.swarm.neural.model.Signature;
@@ -130,7 +129,7 @@ public final class TrainingService implements AutoCloseable {
     /** Throws Conflict. */
     public static void requireTrainable(ServedModel model) {
         var type = model.version().type();
-        if (type == ModelType.EMBEDDING || type == ModelType.OTHER) {
+        if (!type.trainable()) {
             throw new SwarmException(NeuralCodes.CONFLICT, model.name() + " is of type " + type.word()
                     + "; only pattern-recognition, prediction and optimization are trained");
         }

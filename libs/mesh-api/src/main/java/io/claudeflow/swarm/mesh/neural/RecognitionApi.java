@@ -19,7 +19,7 @@ public final class RecognitionApi {
 
     /** Status 409: a model has no version, because its file cannot be fetched or is invalid. The message gives the reason. */
     public static final ErrorCode MODEL_NOT_LOADED = new ErrorCode("ModelNotLoaded", Blame.USER);
-    /** Status 503: a model is still being fetched after half of the request's timeout. The same request may succeed later. */
+    /** Status 503: a model is still being fetched after the request has waited for up to 5 seconds. The same request may succeed later. */
     public static final ErrorCode MODEL_LOADING = new ErrorCode("ModelLoading", Blame.RESOURCE);
     /** Status 422: the body is no picture in a known format, is damaged, or has too many pixels. The message says which. */
     public static final ErrorCode UNREADABLE_PICTURE = new ErrorCode("UnreadablePicture", Blame.USER);

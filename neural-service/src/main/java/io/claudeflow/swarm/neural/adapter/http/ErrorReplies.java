@@ -6,6 +6,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.ProblemMapper;
 import io.claudeflow.swarm.kit.http.ProblemMapper.Kind;
+import io.claudeflow.swarm.mesh.neural.RecognitionApi;
 import io.claudeflow.swarm.neural.model.NeuralCodes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -15,7 +16,7 @@ import java.util.Map;
 final class ErrorReplies {
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the neural service",
             Map.of(NeuralCodes.CONFLICT, new Kind(409), NeuralCodes.MODEL_NOT_LOADED, new Kind(409),
-                    ErrorCode.EXHAUSTED, new Kind(429),
+                    ErrorCode.EXHAUSTED, new Kind(429), RecognitionApi.MODEL_LOADING, new Kind(503),
                     NeuralCodes.DEADLINE_EXCEEDED, new Kind(504), NeuralCodes.VOLUME_FAILED, new Kind(507)));
 
     private ErrorReplies() {}

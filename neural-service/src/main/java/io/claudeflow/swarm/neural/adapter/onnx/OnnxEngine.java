@@ -110,4 +110,9 @@ public final class OnnxEngine implements Engine {
     public Tokenizer tokenizer(Path vocabulary, EmbeddingSettings settings) {
         return new DjlTokenizer(vocabulary, settings);
     }
+
+    @Override
+    public List<String> characters(Path settings) {
+        return CharacterList.read(settings);
+    }
 }

@@ -39,6 +39,16 @@ paths:
       responses:
         '200': {description: Done}
         default: {$ref: '#/components/responses/refused'}
+  /v1/recognitions:
+    post:
+      summary: Read the text in a picture
+      description: >-
+        The picture has up to 32 MiB, 110 million pixels and 20,000 pixels a side. The codes of refusals include UnreadablePicture (422),
+        ModelLoading (503) while a model is being fetched, ModelNotLoaded (409) if it cannot be fetched, and Exhausted (429).
+      requestBody: {required: true, content: {image/jpeg: {}, image/png: {}, image/gif: {}}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/Recognition'}}}}
+        default: {$ref: '#/components/responses/refused'}
   /v1/models:
     get:
       summary: List the models that the caller may use
@@ -212,6 +222,28 @@ components:
         input: {oneOf: [{type: string}, {type: array, maxItems: 256, items: {type: string}}]}
         encoding_format: {enum: [float, base64]}
         dimensions: {type: integer, minimum: 1, description: At most the length of the model's vectors.}
+    Recognition:
+      type: object
+      description: Sizes and points are in pixels of the picture as it is stored, whatever orientation its metadata states.
+      properties:
+        model: {type: string}
+        width: {type: integer}
+        height: {type: integer}
+        rotation: {enum: [0, 90, 180, 270], description: The clockwise turn in degrees that makes the picture upright.}
+        legibility: {enum: [LEGIBLE, BLANK, ILLEGIBLE], description: ILLEGIBLE means an unknown script or a poor picture.}
+        text: {type: string, description: The lines from top to bottom. Two spaces separate pieces that stand far apart.}
+        pieces: {type: array, items: {$ref: '#/components/schemas/Piece'}}
+    Piece:
+      type: object
+      properties:
+        text: {type: string}
+        confidence: {type: number}
+        line: {type: integer, description: The index of the piece's line in the text.}
+        column: {type: integer, description: The index of the piece's first UTF-16 code unit in that line.}
+        box:
+          type: array
+          description: The four corners, clockwise from the top left of the upright text.
+          items: {type: object, properties: {x: {type: integer}, y: {type: integer}}}
     TrainingRequest:
       type: object
       properties:

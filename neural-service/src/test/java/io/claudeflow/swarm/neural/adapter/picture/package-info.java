@@ -1,0 +1,4 @@
+@NullMarked
+package io.claudeflow.swarm.neural.adapter.picture;
+
+import org.jspecify.annotations.NullMarked;

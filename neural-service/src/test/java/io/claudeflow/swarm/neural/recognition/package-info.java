@@ -1,0 +1,4 @@
+@NullMarked
+package io.claudeflow.swarm.neural.recognition;
+
+import org.jspecify.annotations.NullMarked;
