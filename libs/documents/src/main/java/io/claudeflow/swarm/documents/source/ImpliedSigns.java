@@ -60,12 +60,16 @@ final class ImpliedSigns {
             if (negative != null && negative == isNegative(cell)) {
                 places.put(pointer, cell.hit());
                 doubts.remove(pointer);
-            } else if (negative != null || !places.containsKey(pointer)) {
+            } else if (negative != null || !places.containsKey(pointer) && !mayBeFootnote(cell)) {
                 var reason = negative == null ? "" : byBalance.containsKey(cell) ? ", judging by the balance" : ", judging by the other rows";
                 doubts.putIfAbsent(pointer, "its row (" + lines.get(cell.line()).place() + ") has it "
                         + (isNegative(cell) ? "without a minus" : "as a negative amount") + reason);
             }
         }
+    }
+
+    private static boolean mayBeFootnote(Cell cell) {
+        return cell.hit().section().text.substring(cell.hit().start(), cell.hit().end()).matches("\\(\\d\\)");
     }
 
     private static BigDecimal amount(Cell cell) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 final class RowAnchors {
     /** The values of a row are at most this many lines away from its anchor. */
     static final int REACH = 8;
+    private static final int MAX_ROW_LINES = 2 * REACH;
+    /** One of this many elements may lack an anchor, or follow after a gap such as the end of a page. */
+    private static final int EXCEPTION_ONE_OF = 4;
     /** Bounds the work for an element whose values are all frequent. */
     private static final int TRIED_LINES = 8;
     private static final int TRIED_FIELDS = 4;
@@ -52,7 +56,7 @@ final class RowAnchors {
 
     /**
      * @param values those of one list, or of the lists that the elements of another list have in the same field
-     * @return in the order of their anchors; empty: most elements have no line of their own, so the list is no copy of a table
+     * @return in the order of their anchors; empty: many elements have no line of their own or are far apart, so the list is no copy of a table
      */
     static List<Row> of(List<Value> values, TextLines lines, Hits hits) {
         var elements = values.stream()
@@ -63,9 +67,13 @@ final class RowAnchors {
         // An element that is whole on one line must not lose that line to an element with a wrong value.
         search.placeAll(elements, true);
         search.placeAll(elements, false);
-        return 2 * search.rows.size() > elements.size()
-                ? search.rows.values().stream().sorted(Comparator.comparingInt(Row::anchor)).toList()
-                : List.of();
+        var rows = search.rows.values().stream().sorted(Comparator.comparingInt(Row::anchor)).toList();
+        long apart = IntStream.range(1, rows.size())
+                .filter(at -> rows.get(at).anchor() - rows.get(at - 1).anchor() > MAX_ROW_LINES)
+                .count();
+        boolean isTable = EXCEPTION_ONE_OF * (elements.size() - rows.size()) <= elements.size() + 1
+                && EXCEPTION_ONE_OF * apart <= rows.size();
+        return isTable ? rows : List.of();
     }
 
     private void placeAll(Map<String, ? extends Map<String, Value>> elements, boolean onlyWhole) {

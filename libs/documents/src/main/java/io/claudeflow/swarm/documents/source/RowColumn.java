@@ -63,6 +63,11 @@ final class RowColumn {
     /** Adds the place of each value that is in its own row, and the doubt about each value that is only in another row. */
     void judge(Map<String, Hit> places, Map<String, String> doubts) {
         var strays = new ArrayList<Stray>();
+        long distinct = filled().mapToObj(row -> value(row).map(Value::terms)).distinct().count();
+        // Any other text may be a heading or a label for several rows, wherever it stands.
+        boolean describes = distinct >= Math.max(2, rows.size() - 1) && rows.stream()
+                .flatMap(row -> row.values().values().stream())
+                .anyMatch(value -> Term.amount(value.terms()).filter(amount -> amount.scale() > 0).isPresent());
         int inRows = 0;
         int elsewhere = 0;
         for (int row : filled().toArray()) {
@@ -73,8 +78,8 @@ final class RowColumn {
                 inRows++;
             } else if (hits.count(value.terms()) > 0) {
                 elsewhere++;
-                if (own.isEmpty() && !hits.isFull(value.terms())) {
-                    otherRow(row, value).map(place -> new Stray(row, value, place)).ifPresent(strays::add);
+                if (own.isEmpty() && (describes || !value.isText()) && !hits.isFull(value.terms())) {
+                    otherRow(row, value).filter(place -> !sharesLine(row, place)).map(place -> new Stray(row, value, place)).ifPresent(strays::add);
                 }
             }
         }
@@ -82,13 +87,23 @@ final class RowColumn {
         boolean isColumn = inRows >= elsewhere
                 || strays.size() + inRows > 1 && strays.stream().allMatch(this::hasOwnCell)
                         && 2 * strays.size() >= elsewhere;
-        boolean varies = filled().mapToObj(row -> value(row).map(Value::terms)).distinct().count() > 1;
         strays.stream()
-                .filter(stray -> isColumn && (varies || !stray.value().isZeroOrOne())
+                .filter(stray -> isColumn && (distinct > 1 || rows.size() == 2 && !stray.value().isZeroOrOne())
                         && (!mayBeLeftOut(stray) || hasOwnCell(stray)))
                 .forEach(stray -> doubts.put(stray.value().pointer(), "it is not in its own row, but in the row of "
                         + CheckWarning.name(rows.get(stray.place().row()).element()) + " ("
                         + lines.get(stray.place().line()).place() + ")"));
+    }
+
+    /** Whether the other row's line has values for both elements, as a line with the figures of two years does. */
+    private boolean sharesLine(int row, Cell place) {
+        return !hasSameValue(row, place.row())
+                && value(place.row()).filter(its -> hits.has(its.terms(), place.hit().position())).isPresent()
+                && rows.get(row)
+                        .values()
+                        .values()
+                        .stream()
+                        .anyMatch(value -> value.isText() && hits.has(value.terms(), place.hit().position()));
     }
 
     private IntStream filled() {
@@ -197,7 +212,7 @@ final class RowColumn {
                         && cell(cell.row(), side, Value::anySign).filter(its -> distance(its) < height).isEmpty());
     }
 
-    /** A document may write a date, a text or any other value once for several rows, and may leave out a quantity of 1 or an amount of 0. */
+    /** A document may write a date or any other value once for several rows, and may leave out a quantity of 1 or an amount of 0. */
     private boolean mayBeLeftOut(Stray stray) {
         return hasSameValue(stray.row(), stray.row() - 1) || stray.value().isZeroOrOne() || !stray.value().isNumber();
     }
@@ -219,8 +234,7 @@ final class RowColumn {
         }
         // Recognition often overlooks a single digit.
         boolean overlooked = stray.value().isZeroOrOne() && other.hit().section().passage.recognized();
-        return !overlooked && distance(other) < own.length && part(other).filter(part -> isBelow(part, other.line(), own[distance(other)],
-                stray.value())).isPresent();
+        return !overlooked && distance(other) < own.length && part(other).filter(part -> isBelow(part, other.line(), own[distance(other)], stray.value())).isPresent();
     }
 
     /** Whether a line has a part of the same kind in the same column, and no fewer such parts than the other line. */

@@ -129,6 +129,19 @@ class ElementRowsTest {
     }
 
     @Test
+    void theCellsOfATableAreNoRows() {
+        assertEquals(List.of(), lookUp("East 10.5, East 11.5, West 20.5, West 21.5",
+                "East  10.5  11.5¶West  20.5  21.5¶Sales in the East rose by 9.5¶and in the West by 4.9").missing());
+    }
+
+    @Test
+    void aDescriptionOfAnotherRowIsNotFound() {
+        assertEquals(List.of("/0/name"),
+                lookUp("Nuts 1.1 13, Nuts 2.2 14, Wire 3.3 15",
+                        "13.03.2024  Bolt  1.10¶14.03.2024  Nuts  2.20¶15.03.2024  Wire  3.30").missing());
+    }
+
+    @Test
     void aQuantityOfOneMayBeLeftOut() {
         assertEquals(List.of(), lookUp("Bolt 1, Nuts 1, Wire 3", "Bolt  1 x  2.00¶Nuts  4.00¶Wire  3 x  6.00").missing());
     }
