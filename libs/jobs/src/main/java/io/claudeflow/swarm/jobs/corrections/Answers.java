@@ -80,7 +80,7 @@ public final class Answers {
     }
 
     /** Returns a text that is equal for two values exactly if they are the {@link #same}. */
-    static String canonical(JsonNode value) {
+    public static String canonical(JsonNode value) {
         return switch (value.getNodeType()) {
             case NUMBER -> value.decimalValue().stripTrailingZeros().toString();
             case STRING -> "\"" + value.textValue();

@@ -25,8 +25,10 @@ import io.claudeflow.swarm.jobs.table.marks.CorrectedRun;
 import io.claudeflow.swarm.jobs.table.marks.DateMarks;
 import io.claudeflow.swarm.jobs.table.marks.DerivedMarks;
 import io.claudeflow.swarm.jobs.table.marks.DuplicateMarks;
+import io.claudeflow.swarm.jobs.table.marks.EmptyCellMarks;
 import io.claudeflow.swarm.jobs.table.marks.LearnedMarks;
 import io.claudeflow.swarm.jobs.table.marks.PlaceTeacher;
+import io.claudeflow.swarm.jobs.table.marks.SimilarRowMarks;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
 import io.claudeflow.swarm.jobs.table.runs.StoredTexts;
@@ -131,6 +133,8 @@ public final class TaskCorrections {
         DateMarks.settle(runs);
         DerivedMarks.remove(runs, warnings);
         DuplicateMarks.add(runs, stored::of);
+        SimilarRowMarks.add(runs, results.schemas(), earlier.answers(), stored::of);
+        EmptyCellMarks.add(runs, results.schemas(), earlier.answers());
     }
 
     void apply(Corrections corrections) throws InterruptedException {
