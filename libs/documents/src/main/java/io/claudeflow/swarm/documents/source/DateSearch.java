@@ -21,13 +21,15 @@ import java.util.stream.Stream;
 /** Finds the wanted dates in the sections of one file, after it has learned the file's order of day and month from them. */
 final class DateSearch {
     private static final String END = "(?!\\d|[.,:]\\d)";
+    /** In a recognised text, a date may run into its time, as in 09/02/201811:40. */
+    private static final String END_OR_TIME = "(?:" + END + "|(?<=\\d\\d)(?=[0-2]\\d:[0-5]\\d))";
     private static final String GAP = "[\\s.,/'’-]{0,4}+";
     private static final String DAY = "(?<day>\\d\\d?+)(?:st|nd|rd|th|er|º|°)?";
     private static final String NAME = "(?<name>[\\p{L}\\p{M}]{3,20}+)";
     private static final String YEAR = "(?:" + GAP
             + "(?:del? )?(?<year>\\d{4}|(?<!\\s\\s)\\d\\d(?!,? \\d{4}\\b| \\p{L}{3}\\b))" + END + ")?";
     private static final Pattern NUMERIC = pattern(
-            "(\\d{1,4}+) ?([-./–‐‑−\u00ad]| (?=\\d\\d \\d{4})) ?(\\d\\d?) ?\\2 ?(\\d{4}|\\d\\d?)" + END);
+            "(\\d{1,4}+) ?([-./–‐‑−\u00ad]| (?=\\d\\d \\d{4})) ?(\\d\\d?) ?\\2 ?(\\d{4}|\\d\\d?)" + END_OR_TIME);
     private static final Pattern YEAR_FIRST = pattern(
             "(\\d{4})(?: ?[年년] ?|(?=\\d{4}(?!\\d)))(\\d\\d?+)(?: ?[月월] ?)?(\\d\\d?)[日일]?" + END);
     private static final Pattern WITHOUT_YEAR = pattern("(\\d\\d?)(/|\\.(?=\\d\\d?\\.))(\\d\\d?)(?!\\d|[.,/]\\d)");

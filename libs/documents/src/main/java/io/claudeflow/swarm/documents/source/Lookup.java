@@ -28,6 +28,7 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
         boolean emptyAnswer) {
     /** A part of a schema in which this keyword is false is not looked up. */
     public static final String KEYWORD = "x-source";
+    private static final Pattern CENTS = Pattern.compile("\\d[.,]\\d\\d(?!\\d)");
     private static final Pattern SHARED_DOMAIN = Pattern.compile("\\{([^{}@\\n]{1,300}+)}@([\\w.-]{1,100}+)");
 
     /** @param schema the JSON Schema of the answer, or a missing node */
@@ -78,7 +79,7 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
             // A document may write a date once for several rows.
             int copy = value.isDate() ? 1 : copies.getOrDefault(value.element(), 1);
             var inRow = Optional.ofNullable(rows.places().get(value.pointer()));
-            var onPage = inRow.or(() -> hits.nearest(value.terms(), position))
+            var onPage = inRow.or(() -> withDecimals(value, hits)).or(() -> hits.nearest(value.terms(), position))
                     .filter(_ -> hits.count(inRow.isPresent() ? value.anySign() : value.terms()) >= copy)
                     .or(() -> copy == 1 ? pictures.lookAlike(value) : Optional.empty());
             var inXml = invoice.find(value).filter(_ -> copy == 1);
@@ -97,6 +98,15 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
         }
         return new Lookup(Collections.unmodifiableMap(found), List.copyOf(missing), Collections.unmodifiableMap(doubts),
                 List.copyOf(openDates), AnswerValues.isEmpty(answer));
+    }
+
+    /** A total of 5 is shown where the document says 5.00, and not at the first house number or quantity. */
+    private static Optional<Hits.Hit> withDecimals(AnswerValues.Value value, Hits hits) {
+        return value.element().isEmpty() && value.terms().stream().anyMatch(Term.Amount.class::isInstance)
+                ? hits.all(value.terms())
+                        .filter(hit -> CENTS.matcher(hit.section().text).region(hit.start(), hit.end()).find())
+                        .findFirst()
+                : Optional.empty();
     }
 
     static Hits search(List<AnswerValues.Value> values, List<Section> sections) {

@@ -53,6 +53,17 @@ class PictureReadingTest {
         assertEquals(Map.of(), inText.doubts());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "2018-02-19" | Date: 19/02/201811:40 | 19/02/2018
+            "2018-02-19" | Date: 19/02/1811:40   | 19/02/18
+            5            | 5 Mill Lane;Total 5.00 | 5.00
+            """)
+    void aValueIsShownWhereItStands(String value, String text, String match) throws JsonProcessingException {
+        var found = lookUp(value, Passage.ofRecognized("", 0, text.replace(';', '\n'))).found();
+        assertEquals(List.of(match), found.values().stream().map(Place::match).toList());
+    }
+
     private static Lookup lookUp(String value, Passage passage) throws JsonProcessingException {
         return Lookup.inDocument(new ObjectMapper().readTree("{\"value\": " + value + "}"), MissingNode.getInstance(), List.of(passage));
     }

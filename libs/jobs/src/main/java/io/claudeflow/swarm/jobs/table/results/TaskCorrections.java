@@ -21,6 +21,7 @@ import io.claudeflow.swarm.jobs.corrections.Teacher;
 import io.claudeflow.swarm.jobs.table.answers.SchemaFields;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
+import io.claudeflow.swarm.jobs.table.marks.BareNumberMarks;
 import io.claudeflow.swarm.jobs.table.marks.CorrectedRun;
 import io.claudeflow.swarm.jobs.table.marks.DateMarks;
 import io.claudeflow.swarm.jobs.table.marks.DerivedMarks;
@@ -132,6 +133,7 @@ public final class TaskCorrections {
         apply(stored);
         DateMarks.settle(runs);
         DerivedMarks.remove(runs, warnings);
+        BareNumberMarks.add(runs);
         DuplicateMarks.add(runs, stored::of);
         SimilarRowMarks.add(runs, results.schemas(), earlier.answers(), stored::of);
         EmptyCellMarks.add(runs, results.schemas(), earlier.answers());
