@@ -100,7 +100,10 @@ class Row(dict[str, Any]):
 
 
 class Table(list[Row]):
-    """The rows of `Swarm.extract`. `task` is the name of its SwarmTask, and `reused` counts the items that were not paid for again."""
+    """The rows of `Swarm.extract`. `task` is the name of its SwarmTask, and `reused` counts the items that were not paid for again.
+
+    `rules` has the sums that were checked: those that were stated, and those that the table shows.
+    """
 
     def __init__(self, report: Mapping[str, Any], command: Command | None = None) -> None:
         origin = _Origin(command, report["task"], report["paths"]) if command and "paths" in report else None
@@ -109,10 +112,11 @@ class Table(list[Row]):
         self.reused: int = report.get("reuse", {}).get("reused", 0)
         self.usage: dict[str, Any] = report.get("usage", {})
         self.warnings: list[str] = report["warnings"]
+        self.rules: list[str] = [rule for origin in ("stated", "found") for rule in report.get("rules", {}).get(origin, [])]
 
     @property
     def to_check(self) -> list[Row]:
-        """The rows with a value that is not in their document."""
+        """The rows with a value that is not in their document, or that breaks a rule."""
         return [row for row in self if row.status == "toCheck"]
 
     def confirm(self, rows: Iterable[Row] | None = None) -> None:

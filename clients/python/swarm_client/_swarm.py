@@ -83,16 +83,17 @@ class Swarm:
                 output: _files.StrPath | None = None, explode: str | None = None, split: bool = False, each: bool = False, rows: bool = False,
                 sheet: str | None = None, sources: bool | None = None, tokens: int | None = None, model: Texts = None,
                 endpoint: Texts = None, key_env: Texts = None, context: Sizes = None, max_cost: float | None = None,
-                progress: Progress = show_line) -> _extract.Table:
+                rules: str | Iterable[str] = (), drop_rules: str | Iterable[str] = (), progress: Progress = show_line) -> _extract.Table:
         """Turns documents, or the rows of one table, into rows of answers with their marks. `output` is a file that gets the table too.
 
         `fields` is written as "payer, amount:number", or is a list of such fields, a Pydantic model or a JSON Schema.
+        `rules` are sums that have to add up, such as "net + tax = total".
         The keywords are the options of `swarm extract`, and have its defaults. Raises ItemsFailed when all items have ended.
         """
         written = fields if isinstance(fields, str) else ", ".join(fields) if isinstance(fields, Sequence) else None
         values = {"fields": written, "output": output, "explode": explode, "each": each or None, "rows": rows or None, "sheet": sheet,
                   "sources": sources, "tokens": tokens, "model": models(model, endpoint, key_env, context),
-                  "split": split or None, "max-cost": max_cost}
+                  "split": split or None, "rule": _files.listed(rules), "drop-rule": _files.listed(drop_rules), "max-cost": max_cost}
         return _extract.run(self._jobs(), _files.listed(paths), schema(fields) if written is None else None, values, prompt, progress)
 
     def _jobs(self) -> Command:

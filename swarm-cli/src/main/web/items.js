@@ -73,7 +73,7 @@ const sheetLinks = ({ sheet, sheets }) => sheets.length < 2 ? nothing : html`
 
 /** @param {ItemPage} table @param {Choice} chosen */
 function rows(table, chosen) {
-  const { headings, rows, page, pageRows, matching, warnings, refusal } = table;
+  const { headings, rows, page, pageRows, matching, warnings, sums, refusal } = table;
   if (!matching) return html`<p class="empty">No row matches.</p>`;
   const last = Math.floor((matching - 1) / pageRows);
   const hasFields = rows.some(({ marks }) => marks.some(({ isField }) => isField));
@@ -84,6 +84,7 @@ function rows(table, chosen) {
         ${hasFields && !refusal ? html`<th scope="col" class="review"><span class="unseen">Confirmation</span></th>` : nothing}</tr></thead>
       <tbody>${rows.map(one => row(one, table, chosen, hasFields && !refusal))}</tbody>
     </table></div>
+    ${sums.map(line => html`<p class="muted">${line}</p>`)}
     ${hasFields ? html`<p class="muted">${refusal ? `You cannot correct this table: ${refusal}.` : 'Click a value to correct it.'}</p>` : nothing}
     ${last ? html`<p class="pages">
       ${page > 0 ? html`<a href=${withQuery({ page: String(page - 1) })}>Previous</a>` : nothing}

@@ -116,7 +116,7 @@ export interface Items { next?: string; items: Run[] }
 export interface ItemPage {
   headings: string[]; rows: ItemRow[]; page: number; pageRows: number;
   matching: number; total: number; completed: number; failed: number; warnings: string[];
-  totalRows: number; hasSources: boolean; toCheck: number; notChecked: number;
+  sums: string[]; totalRows: number; hasSources: boolean; toCheck: number; notChecked: number;
   sheet: string; sheets: { name: string; toCheck: number }[]; refusal: string; editor?: Editor | null;
 }
 export interface ItemRow {

@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param matching how many rows the filter leaves
  * @param total how many items there are, each of which has at least one row in the first sheet
+ * @param sums the lines that say which sums were checked
  * @param sheet the name of the one that the rows are from
  * @param refusal why this person cannot correct the table; empty: they can
  * @param editor for the cell that is open; null: there is none, or it cannot be corrected
  */
 record TablePage(List<String> headings, List<Row> rows, int page, int pageRows, int matching, int total, long completed,
         long failed, int totalRows, boolean hasSources, long toCheck, long notChecked, List<String> warnings,
-        String sheet, List<Sheet> sheets, String refusal, @Nullable Editor editor) {
+        List<String> sums, String sheet, List<Sheet> sheets, String refusal, @Nullable Editor editor) {
     private static final int PAGE_ROWS = 50;
     private static final int MAX_CELL_CHARS = 300;
     private static final int MAX_CELL_SOURCES = 50;
@@ -77,7 +78,7 @@ record TablePage(List<String> headings, List<Row> rows, int page, int pageRows, 
                 runs.stream().filter(run -> hasPhase(run, "Completed")).count(),
                 runs.stream().filter(run -> hasPhase(run, "Failed")).count(), table.rows().size(),
                 loaded.table().count(Lookup.NONE) < loaded.table().rows().size(), table.count(Lookup.TO_CHECK),
-                table.count(Lookup.NOT_CHECKED), loaded.warnings(), sheet.name(),
+                table.count(Lookup.NOT_CHECKED), loaded.warnings(), loaded.results().sums().summary(), sheet.name(),
                 sheets.stream().map(TablePage::summary).toList(), loaded.refusal(),
                 loaded.refusal().isEmpty() ? editor(sheet, call.get("cell")) : null);
     }

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.jobs.extract.ExtractRequest;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -36,6 +37,12 @@ public final class ExtractCommand implements Callable<Integer> {
     private List<String> inputs = List.of();
     @Option(names = "--fields", paramLabel = "FIELDS", description = "The columns, as NAME or NAME:TYPE. Types: text (default), number, integer, boolean, date, or a choice such as paid|open. A value that the model computes has a type such as 'derived number', and is not looked up. NAME[](FIELDS) is a list, with a row for each element. A missing value stays empty.")
     private @Nullable String fields;
+    @Option(names = "--rule", paramLabel = "RULE", description = "A sum that has to add up, such as 'net + tax = total' or 'sum(lines.amount) = net'. Repeatable. The rules that most documents follow are found without it.")
+    private List<String> rules = new ArrayList<>();
+
+    @Option(names = "--drop-rule", paramLabel = "RULE", description = "Do not check this rule. A workbook remembers that. Repeatable.")
+    private List<String> droppedRules = new ArrayList<>();
+
     @Option(names = "--split", description = "A file has several records, such as invoices, and each gets a row.")
     private boolean split;
     @Option(names = "--each", description = "Read a single table as one document.")
@@ -84,6 +91,8 @@ public final class ExtractCommand implements Callable<Integer> {
         var request = new ExtractRequest.Builder();
         request.inputs = inputs;
         request.fields = fields;
+        request.rules = rules;
+        request.droppedRules = droppedRules;
         request.split = split;
         request.each = each;
         request.rows = rows;

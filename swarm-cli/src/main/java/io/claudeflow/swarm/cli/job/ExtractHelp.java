@@ -16,6 +16,8 @@ public final class ExtractHelp {
                 new Shown("--answer", "A whole JSON Schema, instead of --fields."),
                 new Shown("--explode",
                         "The list whose elements become rows, or a path such as orders.lines. Default: the first in --fields."),
+                new Shown("--rule"),
+                new Shown("--drop-rule"),
                 new Shown("--split"),
                 new Shown("--each"),
                 new Shown("--rows"),

@@ -176,6 +176,8 @@ record JobTools(ToolCall.Runner calls, SwarmSelection where, ModelOptions model,
         job.prompt = arguments.text("prompt");
         job.output = file.path().toString();
         job.explode = arguments.text("explode");
+        job.rules = arguments.texts("rules");
+        job.droppedRules = arguments.texts("dropRules");
         job.split = arguments.flag("split");
         job.each = arguments.flag("each");
         job.rows = arguments.flag("rows");

@@ -101,7 +101,15 @@ final class SimilarLines {
 
     /** Whether the line has the word for a sum or a tax, and an amount. */
     static boolean isSummary(String text, LineShape shape) {
-        return shape.count(Kind.AMOUNT) > 0 && (SUM.matcher(text).find() || TAX.matcher(text).lookingAt());
+        return shape.count(Kind.AMOUNT) > 0 && namesSumOrTax(text);
+    }
+
+    static boolean namesSumOrTax(String text) {
+        return SUM.matcher(text).find() || namesTax(text);
+    }
+
+    static boolean namesTax(String text) {
+        return TAX.matcher(text).lookingAt();
     }
 
     /** The rows of the longest table with amounts, which needs no elements to show their shape. */

@@ -28,6 +28,9 @@ public final class ExtractReport {
 
     private static JobReport withTable(JobReport report, DeliveredTable delivered) {
         var table = delivered.table();
+        var rules = report.json().putObject("rules");
+        delivered.rules().stated().forEach(rules.putArray("stated")::add);
+        delivered.rules().found().forEach(rules.putArray("found")::add);
         var paths = report.json().putObject("paths");
         table.fields()
                 .stream()

@@ -4,6 +4,7 @@ import static io.claudeflow.swarm.client.caller.Usage.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.client.caller.Caller;
@@ -14,9 +15,11 @@ import io.claudeflow.swarm.jobs.submit.Submission;
 import io.claudeflow.swarm.jobs.submit.TaskRequest;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
+import io.claudeflow.swarm.jobs.table.sums.GivenRules;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,16 +33,20 @@ import org.jspecify.annotations.Nullable;
  * @param output the file for the table, or {@link TableFile#STANDARD_OUTPUT} if the job writes no file
  * @param yes whether a large table runs without a sample and without a question, even if the listener can ask
  * @param itemsPerTask the most items that one task gets
+ * @param rules the values of {@code --rule}
+ * @param droppedRules the values of {@code --drop-rule}
  */
 public record ExtractRequest(List<String> inputs, @Nullable String fields, @Nullable JsonNode schema,
         @Nullable String prompt, String output, @Nullable String explode, boolean split, boolean each, boolean rows,
         @Nullable String sheet, @Nullable Boolean sources, @Nullable BigDecimal maxCost, @Nullable Long tokens,
-        boolean yes, int itemsPerTask) {
+        boolean yes, int itemsPerTask, List<String> rules, List<String> droppedRules) {
     /** This text is part of the key of each kept answer, so a change makes users pay again. */
     private static final String DEFAULT_PROMPT = "Extract the fields from this item. Copy names and codes exactly. Use null for a value that it does not have.";
 
     public ExtractRequest {
         inputs = List.copyOf(inputs);
+        rules = List.copyOf(rules);
+        droppedRules = List.copyOf(droppedRules);
         schema = schema == null ? null : schema.deepCopy();
     }
 
@@ -60,10 +67,12 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
         public @Nullable Long tokens;
         public boolean yes;
         public int itemsPerTask = ItemList.MAX_ITEMS;
+        public List<String> rules = List.of();
+        public List<String> droppedRules = List.of();
 
         public ExtractRequest build() {
             return new ExtractRequest(inputs, fields, schema, prompt, output, explode, split, each, rows, sheet,
-                    sources, maxCost, tokens, yes, itemsPerTask);
+                    sources, maxCost, tokens, yes, itemsPerTask, rules, droppedRules);
         }
     }
 
@@ -82,9 +91,11 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
         var columns = fields == null ? null : ExtractFields.parse(fields);
         boolean isTable = readsRows(caller);
         var request = TaskRequest.ofJob(JobLabel.EXTRACT, Objects.requireNonNullElse(prompt, DEFAULT_PROMPT), tokens);
-        request.annotations = JobSource.annotations(caller.directory(), inputs);
         request.model.maxCost = maxCost;
         request.model.schema = columns == null ? schema : columns.schema();
+        request.annotations = new HashMap<>(JobSource.annotations(caller.directory(), inputs));
+        request.annotations.putAll(GivenRules.annotations(GivenRules.checked(rules, droppedRules,
+                Objects.requireNonNullElse(request.model.schema, MissingNode.getInstance()))));
         request.model.split = split;
         request.items.output = output;
         request.items.sheet = sheet;
@@ -131,6 +142,8 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
                 .put("sources", request.items().sources() != null)
                 .put("sandbox", request.sandbox() != null);
         inputs.forEach(json.putArray("inputs")::add);
+        rules.forEach(rule -> json.withArrayProperty("rules").add(rule));
+        droppedRules.forEach(rule -> json.withArrayProperty("droppedRules").add(rule));
         return json.<ObjectNode>set("schema", question.schema()).removeNulls();
     }
 
@@ -145,6 +158,8 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
         job.sheet = json.path("sheet").textValue();
         job.explode = json.path("explode").textValue();
         job.sources = json.path("sources").asBoolean();
+        job.rules = json.path("rules").valueStream().map(JsonNode::asText).toList();
+        job.droppedRules = json.path("droppedRules").valueStream().map(JsonNode::asText).toList();
         return job.build();
     }
 }

@@ -29,6 +29,7 @@ import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.results.InterruptedTable;
 import io.claudeflow.swarm.jobs.table.results.TableParts;
 import io.claudeflow.swarm.jobs.table.results.TableRecipient;
+import io.claudeflow.swarm.jobs.table.sums.GivenRules;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -139,6 +140,11 @@ final class TableJob implements Closeable {
             if (earlier != null && !earlier.budget().equals(budget)) {
                 table.loop.changeBudget(budget);
             }
+            // The table gets the rules of this command, also if an earlier command has submitted its first parts.
+            table.loop.tasks()
+                    .values()
+                    .forEach(task -> swarm.tasks().annotating(GivenRules.annotations(GivenRules.of(
+                            question.request().annotations()))).annotate(task));
             table.loop.retryFailed();
             table.loop.begin();
             caller.listener().say("task: " + table.firstName());

@@ -52,7 +52,7 @@ public record EndedItems(TaskView ended, @Nullable Sample sample, @Nullable Tabl
             var toRetry = RowsToCheck.taskToRetry(table, runs, ended.name()) + follower.selection(ended);
             return new EndedItems(ended, null, null, null, RowsToCheck.summary(table, toRetry, null));
         }
-        var delivered = DeliveredTable.of(follower.api, task, runs, table, file, recipient, follower.listener);
+        var delivered = DeliveredTable.of(follower.api, task, results, table, file, recipient, follower.listener);
         // The table has the whole results, so the warning that their combination is cut does not apply.
         follower.suppress(ResultFlaws.RESULT_CUT);
         return new EndedItems(ended, sample, file, delivered, delivered.summary());

@@ -20,6 +20,7 @@ import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.jobs.table.items.ItemPattern;
 import io.claudeflow.swarm.jobs.table.results.TaskRuns;
+import io.claudeflow.swarm.jobs.table.sums.GivenRules;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
@@ -150,6 +151,7 @@ public record ItemRequest(@Nullable String each, @Nullable Boolean isolate, List
     /** What a task keeps about its table. */
     Map<String, String> annotations(@Nullable KubeObject original) {
         var annotations = new HashMap<>(explodeOf(original).annotations());
+        annotations.putAll(GivenRules.annotations(GivenRules.of(original)));
         annotations.putAll((collected == null ? Duplicates.NONE : collected.duplicates()).annotations());
         return annotations;
     }

@@ -182,7 +182,8 @@ public record Tasks(KubeApi api, String namespace, Map<String, String> labels, M
         }
     }
 
-    private KubeObject annotate(KubeObject task) {
+    /** Gives a task that exists the annotations of this object. */
+    public KubeObject annotate(KubeObject task) {
         if (task.map("metadata.annotations").entrySet().containsAll(annotations.entrySet())) {
             return task;
         }

@@ -137,7 +137,7 @@ final class AnswerCells {
 
     /** @param clean whether the row has no mark, and the item's marks are shown in other rows */
     Origin origin(String pointer, boolean clean) {
-        return origin(pointer, checkedByRow && clean ? Lookup.FOUND : lookup);
+        return origin(pointer, checkedByRow && clean ? withoutMarks() : lookup);
     }
 
     /**
@@ -145,7 +145,14 @@ final class AnswerCells {
      * because it makes the sums of every sheet wrong.
      */
     Origin originInList(String pointer, boolean clean) {
-        return origin(pointer, hasAllMarks && clean && !DuplicateMarks.isMarked(run) ? Lookup.FOUND : lookup);
+        return origin(pointer, hasAllMarks && clean && !DuplicateMarks.isMarked(run) ? withoutMarks() : lookup);
+    }
+
+    /** A broken rule can mark one row of an item whose values could not all be looked up. Its other rows then stay not checked. */
+    private Lookup withoutMarks() {
+        return run.path("warnings").valueStream().anyMatch(warning -> warning.asText().startsWith("not checked: "))
+                ? Lookup.NOT_CHECKED
+                : Lookup.FOUND;
     }
 
     private Origin origin(String pointer, Lookup outcome) {

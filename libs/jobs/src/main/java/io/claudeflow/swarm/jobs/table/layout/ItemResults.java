@@ -3,6 +3,7 @@ package io.claudeflow.swarm.jobs.table.layout;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.jobs.table.answers.Explode;
+import io.claudeflow.swarm.jobs.table.marks.SumMarks;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.tables.table.JsonCells;
 import io.claudeflow.swarm.tables.table.OutputTable;
@@ -23,9 +24,16 @@ import java.util.function.Consumer;
  * @param jsonAnswers whether the results follow a schema, so that a result in quotation marks is a JSON string
  * @param typedRows the values and formats of each item that is a row of a workbook
  * @param schemas the schema of the answers of each subtask, as far as it is known
+ * @param sums the rules with which the runs were checked
  */
 public record ItemResults(List<JsonNode> runs, Map<String, String> columns, boolean semicolons, boolean jsonAnswers,
-        Map<String, String> typedRows, Map<String, JsonNode> schemas, Explode explode) {
+        Map<String, String> typedRows, Map<String, JsonNode> schemas, Explode explode, SumMarks sums) {
+    /** For runs whose sums have not been checked. */
+    public ItemResults(List<JsonNode> runs, Map<String, String> columns, boolean semicolons, boolean jsonAnswers,
+            Map<String, String> typedRows, Map<String, JsonNode> schemas, Explode explode) {
+        this(runs, columns, semicolons, jsonAnswers, typedRows, schemas, explode, SumMarks.NONE);
+    }
+
     /** For runs that have one row each, and no schema. */
     public ItemResults(List<JsonNode> runs, Map<String, String> columns, boolean semicolons, boolean jsonAnswers) {
         this(runs, columns, semicolons, jsonAnswers, Map.of(), Map.of(), Explode.NONE);
@@ -36,11 +44,15 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         if (schemas.size() == 1) {
             schemas.values().forEach(chosen::check);
         }
-        return new ItemResults(runs, columns, semicolons, jsonAnswers, typedRows, schemas, chosen);
+        return new ItemResults(runs, columns, semicolons, jsonAnswers, typedRows, schemas, chosen, sums);
     }
 
     public ItemResults with(List<JsonNode> others, Map<String, String> theirTypedRows) {
-        return new ItemResults(others, columns, semicolons, jsonAnswers, theirTypedRows, schemas, explode);
+        return new ItemResults(others, columns, semicolons, jsonAnswers, theirTypedRows, schemas, explode, sums);
+    }
+
+    public ItemResults with(SumMarks checked) {
+        return new ItemResults(runs, columns, semicolons, jsonAnswers, typedRows, schemas, explode, checked);
     }
 
     public OutputTable table(Consumer<String> warnings) {

@@ -118,7 +118,7 @@ public final class ResultTable {
                 columns.stream().map(Column::field).toList(),
                 cells, results.columns().size(), results.semicolons(), origins, paths, List.of());
         return new OutputTable(table.headings(), table.fields(), table.rows(), table.inputColumns(), table.semicolons(),
-                table.origins(), paths, WorkbookTabs.of(results, table, shown));
+                table.origins(), paths, WorkbookTabs.of(results, table, shown), results.sums().kept());
     }
 
     private static Stream<Row> rows(ItemResults results, int at) {

@@ -122,16 +122,12 @@ public final class LearnedMarks {
 
     private static void mark(ObjectNode facts, Lessons.Proposal proposal) {
         var value = proposal.value();
-        var earlier = facts.hasNonNull("doubt")
-                ? facts.path("doubt").asText() + ", and "
-                : facts.path("found").asBoolean(true) ? "" : "it was not found, and ";
-        facts.put("found", false)
-                .put("doubt", earlier + "it may be " + written(value)
-                        + (proposal.where().isEmpty()
-                                ? ", which corresponds to what you have confirmed in "
-                                : ", which stands " + proposal.where() + " like the value that you have confirmed in ")
-                        + proposal.item())
-                .set("proposal", value);
+        RunMarks.addDoubt(facts, "it may be " + written(value)
+                + (proposal.where().isEmpty()
+                        ? ", which corresponds to what you have confirmed in "
+                        : ", which stands " + proposal.where() + " like the value that you have confirmed in ")
+                + proposal.item());
+        facts.set("proposal", value);
     }
 
     /** The node's own toString would start a JSON mapper, which is slow. */

@@ -12,6 +12,14 @@ import java.util.function.Consumer;
 public final class RunMarks {
     private RunMarks() {}
 
+    /** Marks one value as to check, and keeps the reasons for which it is marked already. Call it inside {@link #change}. */
+    static void addDoubt(ObjectNode facts, String doubt) {
+        var earlier = facts.hasNonNull("doubt")
+                ? facts.path("doubt").asText() + ", and "
+                : facts.path("found").asBoolean(true) ? "" : "it was not found, and ";
+        facts.put("found", false).put("doubt", earlier + doubt);
+    }
+
     /** @param change gets the run's {@code sources}, which have {@code values} */
     public static void change(JsonNode run, Consumer<ObjectNode> change) {
         var sources = run.withObjectProperty("sources");

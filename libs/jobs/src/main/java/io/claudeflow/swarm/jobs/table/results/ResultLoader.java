@@ -43,8 +43,7 @@ public final class ResultLoader {
         if (task.resource() != null && TaskEnd.of(task.resource()).isPresent()) {
             corrections.findContents();
         }
-        corrections.applyAndMark(EarlierWorkbook.NONE);
-        return results;
+        return corrections.applyAndMark(EarlierWorkbook.NONE);
     }
 
     static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories, Consumer<String> warnings)

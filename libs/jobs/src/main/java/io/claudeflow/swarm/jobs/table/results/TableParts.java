@@ -148,8 +148,8 @@ public final class TableParts {
 
     /** Delivers the whole table. Call this method once, after at least one {@link #add}. */
     public DeliveredTable deliver(KubeApi api, TableRecipient recipient) throws InterruptedException {
-        var table = results(api).table(listener::warn);
-        return DeliveredTable.of(api, first(), runs, table, file, recipient, listener);
+        var results = results(api);
+        return DeliveredTable.of(api, first(), results, results.table(listener::warn), file, recipient, listener);
     }
 
     ItemResults results(KubeApi api) throws InterruptedException {
@@ -157,11 +157,9 @@ public final class TableParts {
             // A duplicate is listed in the task of its original, so the runs are not yet in the order of their items.
             runs.sortByItem();
         }
-        var results = with(runs);
         try (var memory = new LazyMemory(() -> Services.memory(api, first().swarm()))) {
-            TaskRuns.correct(api, first(), results, memory, file, listener);
+            return TaskRuns.correct(api, first(), with(runs), memory, file, listener);
         }
-        return results;
     }
 
     private ItemResults with(List<JsonNode> all) {

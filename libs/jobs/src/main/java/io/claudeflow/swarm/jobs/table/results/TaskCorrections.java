@@ -30,9 +30,11 @@ import io.claudeflow.swarm.jobs.table.marks.EmptyCellMarks;
 import io.claudeflow.swarm.jobs.table.marks.LearnedMarks;
 import io.claudeflow.swarm.jobs.table.marks.PlaceTeacher;
 import io.claudeflow.swarm.jobs.table.marks.SimilarRowMarks;
+import io.claudeflow.swarm.jobs.table.marks.SumMarks;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
 import io.claudeflow.swarm.jobs.table.runs.StoredTexts;
+import io.claudeflow.swarm.jobs.table.sums.GivenRules;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.PersonName;
@@ -126,20 +128,24 @@ public final class TaskCorrections {
      * Reads and applies the submitter's corrections, and then updates the marks that depend on the whole table.
      *
      * @param earlier what the workbook that gets the table has from earlier runs
+     * @return the results with the rules that their sums were checked with
      */
-    void applyAndMark(EarlierWorkbook earlier) throws InterruptedException {
+    ItemResults applyAndMark(EarlierWorkbook earlier) throws InterruptedException {
         var runs = results.runs();
         var stored = read(task, runs, memory, warnings);
         apply(stored);
         DateMarks.settle(runs);
         DerivedMarks.remove(runs, warnings);
         BareNumberMarks.add(runs);
+        var sums = SumMarks.add(runs, new SumMarks.Context(results.schemas().values(), GivenRules.of(task.resource()),
+                earlier, StoredTexts.in(memory), stored::of), warnings);
         DuplicateMarks.add(runs, stored::of);
         SimilarRowMarks.add(runs, results.schemas(), earlier.answers(), stored::of);
         EmptyCellMarks.add(runs, results.schemas(), earlier.answers());
+        return results.with(sums);
     }
 
-    void apply(Corrections corrections) throws InterruptedException {
+    private void apply(Corrections corrections) throws InterruptedException {
         if (corrections.isEmpty()) {
             return;
         }

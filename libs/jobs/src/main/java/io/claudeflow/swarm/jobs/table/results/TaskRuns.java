@@ -17,6 +17,7 @@ import io.claudeflow.swarm.jobs.table.marks.CorrectedRun;
 import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
+import io.claudeflow.swarm.jobs.table.sums.GivenRules;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.table.CellEdit;
@@ -47,14 +48,13 @@ public final class TaskRuns {
             if (file != null && file.isWorkbook()) {
                 WorkbookRuns.describe(task, runs, file);
             }
-            correct(api, task, results, memory, file, listener);
-            return results;
+            return correct(api, task, results, memory, file, listener);
         }
     }
 
-    /** Stores what a person has changed in the file, and puts all corrections into the runs. */
-    static void correct(KubeApi api, NamedTask task, ItemResults results, LazyMemory memory, @Nullable TableFile file,
-            Listener listener) throws InterruptedException {
+    /** Stores what a person has changed in the file, and puts all corrections and marks into the runs. */
+    static ItemResults correct(KubeApi api, NamedTask task, ItemResults results, LazyMemory memory,
+            @Nullable TableFile file, Listener listener) throws InterruptedException {
         var runs = results.runs();
         var corrections = new TaskCorrections(task, results, memory, listener::warn);
         var earlier = EarlierWorkbook.NONE;
@@ -68,8 +68,10 @@ public final class TaskRuns {
                 }
             }
         }
-        corrections.applyAndMark(earlier);
+        var marked = corrections.applyAndMark(earlier);
         corrections.summary().forEach(listener::say);
+        marked.sums().summary().forEach(listener::say);
+        return marked;
     }
 
     /** Stores the edits of a workbook as corrections. Returns false if the shared memory has not accepted them. */
@@ -102,18 +104,18 @@ public final class TaskRuns {
         }
     }
 
-    /** Like {@link #whole}, but for a person without corrections it returns the runs as they are listed, and reads nothing else. */
+    /** Like {@link #whole}, but it returns the runs as they are listed if they have neither sources, rules nor corrections. */
     static List<JsonNode> corrected(KubeApi api, NamedTask named, List<JsonNode> runs, Listener listener)
             throws InterruptedException {
         var task = withSubmitter(api, named, runs);
         try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
-            var corrections = TaskCorrections.read(task, runs, memory, listener::warn);
-            if (corrections.isEmpty()) {
+            if (runs.stream().noneMatch(run -> run.has("sources")) && GivenRules.of(task.resource()).stated().isEmpty()
+                    && TaskCorrections.read(task, runs, memory, listener::warn).isEmpty()) {
                 return runs;
             }
             var whole = runs.stream().<JsonNode>map(JsonNode::deepCopy).toList();
             new TaskCorrections(task, ResultLoader.uncorrected(task, whole, memory, listener::warn), memory,
-                    listener::warn).apply(corrections);
+                    listener::warn).applyAndMark(EarlierWorkbook.NONE).sums().summary().forEach(listener::say);
             return whole;
         }
     }

@@ -1,0 +1,222 @@
+package io.claudeflow.swarm.jobs.table.sums;
+
+import io.claudeflow.swarm.documents.source.AmountLine;
+import io.claudeflow.swarm.jobs.table.sums.Expression.Field;
+import io.claudeflow.swarm.jobs.table.sums.Expression.Sum;
+import io.claudeflow.swarm.jobs.table.sums.RuleCheck.Outcome;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/**
+ * Looks in one document for the amounts that explain why a rule does not hold, such as a discount, a charge or the rounding of a receipt. A document
+ * adds up from top to bottom, so such amounts stand after the rule's terms and before its result.
+ */
+final class Explanation {
+    /** With more amounts or longer combinations, nearly every difference would be explained by chance. */
+    private static final int MAX_AMOUNTS = 12;
+    private static final int MAX_COMBINED = 3;
+    private static final BigDecimal MAX_CASH_ROUNDING = new BigDecimal("0.05");
+    /** An element may go on in so many further lines. */
+    private static final int LINES_OF_ELEMENT = 2;
+    /** A price may be that of a hundred or of a thousand units. */
+    private static final List<Integer> PRICE_UNITS = List.of(1, 100, 1000);
+    private static final double HALF_CENT = 0.005;
+
+    private final List<AmountLine> lines;
+    private final NumberFields fields;
+    /** The lines that have a number, in ascending order. */
+    private final Map<BigDecimal, List<Integer>> linesOfNumber = new HashMap<>();
+    private final Set<BigDecimal> percentages = new HashSet<>();
+
+    /** An amount that may be part of a difference. */
+    private record Term(BigDecimal amount, boolean adds, boolean subtracts) {}
+
+    Explanation(String text, NumberFields fields) {
+        this.fields = fields;
+        lines = AmountLine.all(text);
+        for (int at = 0; at < lines.size(); at++) {
+            for (var number : lines.get(at).numbers()) {
+                linesOfNumber.computeIfAbsent(number, _ -> new ArrayList<>()).add(at);
+            }
+            percentages.addAll(lines.get(at).percentages());
+        }
+    }
+
+    boolean explains(RuleCheck check, Outcome outcome) {
+        var places = linesWith(outcome.given().value());
+        if (check.isRunning() || check.result().isEmpty() || places.isEmpty()) {
+            return false;
+        }
+        var sums = check.rule().all(Sum.class);
+        var operands = values(check.rule().all(Field.class).stream().map(Field::name), outcome.figures()).toList();
+        if (sums.isEmpty() && !check.scope().isEmpty()) {
+            return explainsElement(check, outcome, operands);
+        }
+        var difference = AmountLine.plain(outcome.difference());
+        // A result that lacks exactly one of the record's own amounts is the wrong amount, as the net amount is when it is taken for the total.
+        if (outcome.figures().numbers().stream().anyMatch(number -> Amount.isNear(AmountLine.plain(number), difference))) {
+            return false;
+        } else if (isCashRounding(difference, outcome.given().value())) {
+            return true;
+        }
+        return sums.isEmpty() ? explainsFields(check, outcome, operands) : explainsSum(sums, outcome, operands);
+    }
+
+    /** A receipt may print its rounding anywhere. */
+    private boolean isCashRounding(BigDecimal difference, BigDecimal result) {
+        return (difference.compareTo(MAX_CASH_ROUNDING) <= 0
+                || difference.compareTo(BigDecimal.ONE) < 0 && Amount.isWhole(result))
+                && lines.stream().anyMatch(line -> line.amounts().contains(difference));
+    }
+
+    private boolean explainsFields(RuleCheck check, Outcome outcome, List<BigDecimal> operands) {
+        var names = check.rule().withResultLast().left().names().toList();
+        var start = values(names.stream().limit(1), outcome.figures()).flatMap(first -> linesWith(first).stream())
+                .findFirst();
+        if (start.isEmpty()) {
+            return false;
+        }
+        // A tax for which the document prints only its rate leaves the field empty.
+        boolean hasEmptyTerm = names.stream().anyMatch(name -> outcome.figures().value(name) == null);
+        return addsUp(termsUpToResult(start.get(), outcome, operands, _ -> true), outcome)
+                || hasEmptyTerm && percentages.stream().anyMatch(percent -> isChangedBy(percent, outcome, 1));
+    }
+
+    private boolean explainsSum(List<Sum> sums, Outcome outcome, List<BigDecimal> operands) {
+        var amounts = new ArrayList<BigDecimal>();
+        var owned = new BitSet();
+        for (var sum : sums) {
+            outcome.figures().all(fields.scopeOf(sum.summand())).forEach(element -> {
+                var own = sum.names().map(element::value).filter(Objects::nonNull).toList();
+                if (!own.isEmpty()) {
+                    amounts.add(own.getLast());
+                    lineOf(own.getLast(), element, owned).ifPresent(owned::set);
+                }
+            });
+        }
+        if (owned.isEmpty()) {
+            return false;
+        }
+        var list = new PrintedList(lines, owned, amounts, outcome);
+        if (list.lacksOrRepeatsALine(operands)) {
+            return false;
+        }
+        var terms = new ArrayList<Term>();
+        list.discounts().forEach(amount -> terms.add(new Term(amount, false, true)));
+        terms.addAll(termsUpToResult(owned.length(), outcome, operands, at -> !list.isLikeElement(at)));
+        return addsUp(terms, outcome);
+    }
+
+    /** Returns the line with the amount that has most of the element's other numbers, and that no other element has taken. */
+    private Optional<Integer> lineOf(BigDecimal amount, Figures element, BitSet taken) {
+        var numbers = element.numbers().stream().map(AmountLine::plain).toList();
+        return linesWith(amount).stream()
+                .filter(at -> !taken.get(at))
+                .max(Comparator.comparing((Integer at) -> !lines.get(at).isSummary())
+                        .thenComparing(at -> lines.get(at).amounts().contains(AmountLine.plain(amount)))
+                        .thenComparingLong(at -> numbers.stream().filter(lines.get(at).numbers()::contains).count()));
+    }
+
+    /** Returns the amounts from a line up to the next place of the result. */
+    private List<Term> termsUpToResult(int from, Outcome outcome, List<BigDecimal> operands, IntPredicate usable) {
+        var result = AmountLine.plain(outcome.given().value());
+        var terms = new ArrayList<Term>();
+        var end = linesWith(result).stream().filter(at -> at >= from).findFirst();
+        for (int at = from; end.isPresent() && at <= end.get(); at++) {
+            var line = lines.get(at);
+            if (usable.test(at)) {
+                // A tax never lowers a total, so it does not explain a net amount in the place of a total.
+                line.amounts()
+                        .stream()
+                        .takeWhile(amount -> !amount.equals(result))
+                        .filter(amount -> !operands.contains(amount) && !amount.equals(AmountLine.plain(outcome.computed().value())))
+                        .forEach(amount -> terms.add(new Term(amount, true, !line.isTax())));
+            }
+        }
+        return terms;
+    }
+
+    private static boolean addsUp(List<Term> terms, Outcome outcome) {
+        var nearest = terms.reversed().stream().filter(term -> term.amount().signum() != 0).limit(MAX_AMOUNTS).toList();
+        // In a credit note, the tax has the sign of the other amounts.
+        var difference = outcome.given().value().signum() < 0 ? outcome.difference().negate() : outcome.difference();
+        return addsUp(nearest, difference, MAX_COMBINED);
+    }
+
+    private static boolean addsUp(List<Term> terms, BigDecimal rest, int allowed) {
+        for (int at = 0; at < terms.size() && allowed > 0; at++) {
+            var term = terms.get(at);
+            var later = terms.subList(at + 1, terms.size());
+            if (term.adds() && isUsedUp(later, rest.subtract(term.amount()), allowed)
+                    || term.subtracts() && isUsedUp(later, rest.add(term.amount()), allowed)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isUsedUp(List<Term> later, BigDecimal rest, int allowed) {
+        return Amount.isNear(rest, BigDecimal.ZERO) || addsUp(later, rest, allowed - 1);
+    }
+
+    /** The line of an element may have a discount or a charge of its own, as an amount or as a percentage. */
+    private boolean explainsElement(RuleCheck check, Outcome outcome, List<BigDecimal> operands) {
+        var difference = AmountLine.plain(outcome.difference());
+        // The price in the place of the amount, or a quantity that is wrong by one, is no discount.
+        if (Collections.frequency(operands, AmountLine.plain(outcome.given().value())) > 1 || operands.contains(difference)) {
+            return false;
+        }
+        int line = lineOf(outcome.given().value(), outcome.figures(), new BitSet()).orElseThrow();
+        if (around(line).stream().anyMatch(one -> one.amounts().contains(difference))) {
+            return true;
+        }
+        return check.multiplies() && Stream
+                .of(Stream.of(BigDecimal.ZERO), percentages.stream(),
+                        lines.get(line).numbers().stream().filter(number -> !operands.contains(number)))
+                .flatMap(some -> some)
+                .anyMatch(percent -> PRICE_UNITS.stream().anyMatch(unit -> isChangedBy(percent, outcome, unit)));
+    }
+
+    /** Whether the document itself shows an element's factors beside a smaller amount, as a receipt does for an offer. */
+    boolean showsReducedPrice(RuleCheck check, Outcome outcome) {
+        var operands = values(check.rule().names(), outcome.figures()).toList();
+        return outcome.difference().signum() < 0 && lineOf(outcome.given().value(), outcome.figures(), new BitSet())
+                .filter(line -> operands.stream()
+                        .allMatch(number -> around(line).stream().anyMatch(one -> one.numbers().contains(number))))
+                .isPresent();
+    }
+
+    private List<AmountLine> around(int line) {
+        return lines.subList(Math.max(0, line - 1), Math.min(lines.size(), line + LINES_OF_ELEMENT + 1));
+    }
+
+    /** Whether the result is the computed amount with a percentage added or taken off. The sign is left out, because credit notes differ in it. */
+    private static boolean isChangedBy(BigDecimal percent, Outcome outcome, int unit) {
+        double rate = percent.doubleValue() / 100;
+        double computed = Math.abs(outcome.computed().value().doubleValue()) / unit;
+        double given = Math.abs(outcome.given().value().doubleValue());
+        return rate <= 1 && DoubleStream.of(1 - rate, 1 + rate, 1 / (1 + rate))
+                .anyMatch(factor -> Math.abs(computed * factor - given) <= outcome.computed().error() / unit + 2 * HALF_CENT);
+    }
+
+    private static Stream<BigDecimal> values(Stream<String> names, Figures figures) {
+        return names.flatMap(name -> Stream.ofNullable(figures.value(name))).map(AmountLine::plain);
+    }
+
+    private List<Integer> linesWith(BigDecimal number) {
+        return linesOfNumber.getOrDefault(AmountLine.plain(number), List.of());
+    }
+}
