@@ -9,6 +9,7 @@ import io.claudeflow.swarm.documents.sheet.OwnParts;
 import io.claudeflow.swarm.tables.book.Book;
 import io.claudeflow.swarm.tables.book.StoreState;
 import io.claudeflow.swarm.tables.book.Subject;
+import io.claudeflow.swarm.tables.book.TableRules;
 import io.claudeflow.swarm.tables.xlsx.NotUpdatableException;
 import io.claudeflow.swarm.tables.xlsx.XlsxFile;
 import java.io.IOException;
@@ -219,6 +220,20 @@ class WorkbookUpdateTest extends WorkbookFixture {
             assertEquals(List.of(), texts.stream().filter(text -> text.getString().startsWith("H4sI")).toList(),
                     "no earlier record stays among the shared strings");
         }
+    }
+
+    @Test
+    void theGoldenWorkbookKeepsItsRulesAndShowsItsEarlierAnswers() throws IOException {
+        Files.copy(Path.of("src/test/resources/golden/workbook-3.xlsx"), file, StandardCopyOption.REPLACE_EXISTING);
+        edit(sheet -> cell(sheet, "C2").setCellValue(99.5));
+        update(B, C);
+
+        var earlier = EarlierWorkbook.read(file, HEAP, Set.of("Bob12", "Cyd13"), _ -> Set.of(), _ -> {});
+
+        assertEquals(new TableRules(List.of("net + tax = total"), List.of("sum(lines.amount) = net"),
+                List.of("a * b = c")), earlier.rules());
+        assertEquals(List.of("a {\"payer\":\"Ada\",\"total\":99.5}"),
+                earlier.answers().stream().map(one -> one.item() + " " + one.answer()).toList());
     }
 
     @Test

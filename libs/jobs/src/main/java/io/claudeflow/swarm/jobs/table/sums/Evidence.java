@@ -78,6 +78,7 @@ final class Evidence {
         boolean oneRowIsEnough = (hasAddition || check.multiplies()) && (isShort || holding == outcomes.size());
         return held >= (oneRowIsEnough ? 1 : 2) && held >= share * seen.size()
                 && holding >= share * outcomes.size()
+                && digits >= STRONG_DIGITS
                 && digits >= logOfChoices(seen.size(), held) + logOfTried + MARGIN_DIGITS;
     }
 
