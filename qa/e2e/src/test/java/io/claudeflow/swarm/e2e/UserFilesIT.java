@@ -144,6 +144,13 @@ class UserFilesIT {
     }
 
     @Nested
+    class Sums extends SumScenarios {
+        Sums() {
+            super(files);
+        }
+    }
+
+    @Nested
     class Divisions extends DivisionScenarios {
         Divisions() {
             super(files);
