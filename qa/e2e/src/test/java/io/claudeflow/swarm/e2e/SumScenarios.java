@@ -46,14 +46,11 @@ abstract class SumScenarios {
                 """).says("a rule that the table shows: " + RULE, "1 of 3 rows is to check: may/wrong.txt");
         assertEquals(List.of(RULE), terminal.stdout("jq -r '.rules.found[]' report.json").lines());
         terminal.ok("swarm task items $(last) -o csv").says("the rule " + RULE + " gives 56.02, but total is 46.68");
-        terminal.ok("swarm task correct $(last) --item may/wrong.txt total=65.02; swarm task items $(last) -o csv")
-                .says("gives 56.02, but total is 65.02");
-        terminal.ok("swarm task correct $(last) --item may/wrong.txt total=56.02; swarm task items $(last) -o csv")
-                .says("No row is to check");
 
         terminal.ok("bill june/wrong.txt 24.99 5.00 29.99; extract june").says("No sum was checked");
         terminal.ok("extract june --output book.xlsx").says("1 of 1 row is to check");
-        terminal.ok("extract june --output book.xlsx --drop-rule 'total = tax + net'").says("No row is to check");
+        terminal.ok("extract june --output book.xlsx --drop-rule 'total = tax + net'")
+                .says("No sum was checked, because you have dropped total = tax + net", "No row is to check");
         terminal.ok("extract may june --output book.xlsx").says("No row is to check").doesNotSay("Checked by");
     }
 
@@ -64,10 +61,14 @@ abstract class SumScenarios {
         terminal.ok("bill july/wrong.txt 81.90 16.38 98.28");
         terminal.exitsWith(2, "extract july --rule 'net + vat = total'").says("there is no field vat");
         terminal.ok("extract july --rule 'net+tax=total'").says("Checked by your rule: " + RULE, "1 of 1 row is to check");
-        terminal.ok("extract july --rule 'net * 1.2 = total'").says("No model was called", "gives 98.28, but total is 81.90");
-        terminal.ok("swarm task items $(last)").says("(warning)", "Checked by your rule: net * 1.2 = total");
+        terminal.ok("extract july --rule 'net * 1.2 = total'").says("gives 98.28, but total is 81.90", "No model was called");
+        terminal.ok("swarm task items $(last)").says("Checked by your rule: net * 1.2 = total", "(warning)");
+        terminal.ok("swarm task correct $(last) --item july/wrong.txt total=89.28; swarm task items $(last) -o csv")
+                .says("gives 98.28, but total is 89.28");
         terminal.ok("swarm task correct $(last) --item july/wrong.txt --confirm; swarm task items $(last) -o csv")
                 .says("No row is to check");
+        terminal.ok("swarm task correct $(last) --item july/wrong.txt --undo; swarm task items $(last) -o csv")
+                .says("gives 98.28, but total is 81.90");
         provider.served.forEach(turn -> assertFalse(turn.request().toString().contains("= total"), turn::prompt));
     }
 }

@@ -145,7 +145,9 @@ public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers) 
         var lines = new ArrayList<String>();
         applied.stated().forEach(rule -> lines.add("Checked by your rule: " + rule));
         applied.found().forEach(rule -> lines.add("Checked by a rule that the table shows: " + rule));
-        if (lines.isEmpty() && hasNumbers) {
+        if (lines.isEmpty() && hasNumbers && !kept.dropped().isEmpty()) {
+            lines.add("No sum was checked, because you have dropped " + String.join(" and ", kept.dropped()));
+        } else if (lines.isEmpty() && hasNumbers) {
             lines.add("No sum was checked, because the rows show no rule. Ask for all fields of a sum, or state it as in:"
                     + " swarm extract --rule 'net + tax = total'");
         }
