@@ -190,10 +190,10 @@ final class RowColumn {
                 .flatMap(other -> cell(other, side, Value::terms).stream())
                 .findFirst()
                 .or(() -> Optional.ofNullable(holders.get(value.terms())))
-                .filter(cell -> cell.row() != row && distance(cell) <= RowAnchors.REACH)
+                .filter(cell -> cell.row() != row && isInTable(cell))
                 .or(() -> hits.around(value.terms(), lines.position(anchor(row)))
                         .flatMap(hit -> inRow(value, hit).stream())
-                        .filter(cell -> cell.row() != row && isRowsOwn(cell))
+                        .filter(cell -> cell.row() != row && isInTable(cell) && isRowsOwn(cell))
                         .min(Comparator.comparingInt(cell -> Math.abs(cell.row() - row))));
     }
 
@@ -207,9 +207,17 @@ final class RowColumn {
 
     /** An anchor may be a mention of a description in the row before, so a line belongs to a row only if that has a value there, or lacks one. */
     private boolean isRowsOwn(Cell cell) {
-        return distance(cell) <= RowAnchors.REACH && (othersOn(cell.row(), cell.line()) > 0
-                || value(cell.row()).isPresent()
-                        && cell(cell.row(), side, Value::anySign).filter(its -> distance(its) < height).isEmpty());
+        return othersOn(cell.row(), cell.line()) > 0 || value(cell.row()).isPresent()
+                && cell(cell.row(), side, Value::anySign).filter(its -> distance(its) < height).isEmpty();
+    }
+
+    /** No anchor bounds the outermost row, but the heading and the summary of a table do not belong to that row. */
+    private boolean isInTable(Cell cell) {
+        int next = cell.row() + side;
+        return distance(cell) <= RowAnchors.REACH && (next >= 0 && next < rows.size()
+                || distance(cell) < height && IntStream.rangeClosed(1, distance(cell))
+                        .map(offset -> anchor(cell.row()) + side * offset)
+                        .noneMatch(line -> SimilarLines.isSummary(lines.get(line).text(), lines.shape(line))));
     }
 
     /** A document may write a date or any other value once for several rows, and may leave out a quantity of 1 or an amount of 0. */

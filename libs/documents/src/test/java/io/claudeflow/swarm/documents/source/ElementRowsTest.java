@@ -142,6 +142,14 @@ class ElementRowsTest {
     }
 
     @Test
+    void aRateThatOnlyTheSummaryNamesIsFoundForEachRow() {
+        var text = "Bolt  1.10  A¶of steel¶and zinc¶Nuts  2.20  B¶Wire  3.30  A¶Total  6.60¶A  19 %  0.70¶B  7 %  0.14";
+
+        assertEquals(List.of(), lookUp("Bolt 19, Nuts 7, Wire 19", text).missing());
+        assertEquals(List.of(), lookUp("Bolt 19, Wire 19", text).missing());
+    }
+
+    @Test
     void aQuantityOfOneMayBeLeftOut() {
         assertEquals(List.of(), lookUp("Bolt 1, Nuts 1, Wire 3", "Bolt  1 x  2.00¶Nuts  4.00¶Wire  3 x  6.00").missing());
     }

@@ -84,8 +84,8 @@ public final class EmptyCellMarks {
             TableRow.ofRun(run, schemas)
                     .forEach(row -> find(row, expected.getOrDefault(run.path("subtask").asText(), List.of()), run, empty));
             if (!empty.isEmpty()) {
-                RunMarks.change(run, sources -> empty.forEach(pointer -> sources.withObjectProperty("values")
-                        .putObject(pointer).put("found", false).put("doubt", EMPTY)));
+                RunMarks.change(run, sources -> empty.forEach(pointer -> RunMarks
+                        .addDoubt(sources.withObjectProperty("values").withObjectProperty(pointer), EMPTY)));
                 StoredRuns.changed(runs, at, run);
             }
         }

@@ -122,7 +122,8 @@ public final class SimilarRowMarks {
             var record = TableRow.ofRun(run, schemas).get(row.record() - 1);
             if (!record.hasConfirmation(run)) {
                 var first = record.pointer() + record.cells().keySet().iterator().next();
-                RunMarks.change(run, sources -> sources.withObjectProperty("values").withObjectProperty(first).put("found", false).put("doubt", doubt));
+                RunMarks.change(run, sources -> RunMarks
+                        .addDoubt(sources.withObjectProperty("values").withObjectProperty(first), doubt));
             }
         } else if (corrections.apply(RunContents.of(run)).stream().noneMatch(Correction::confirmed)) {
             RunMarks.change(run, sources -> sources.withArrayProperty("doubts").add(doubt));
