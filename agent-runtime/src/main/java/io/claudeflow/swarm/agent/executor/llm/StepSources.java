@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** Looks the values of an item's answer up in its document, its row or its text. Blocks. */
 record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, ItemPictures recognition,
         RunOutput output) {
-    private static final String GOT_TEXT = "the model got its recognised text, so there is no second reading; choose a model that takes pictures";
+    private static final String GOT_TEXT = "there is no second reading; choose a model that takes pictures";
 
     /** Whether the step is an item of a task with each.sources. */
     boolean wanted() {
