@@ -12,12 +12,13 @@ import java.util.stream.Stream;
  * The numbers in one line of a document. They have neither a sign nor zeros at their end, and an ambiguous one such as 1.234 has both readings.
  *
  * @param amounts the numbers that are written as money is, in their order
+ * @param deducted the line's last amount if it has a minus, and otherwise zero
  * @param figures how many of the line's cells are numbers or dates
  * @param isDistinctive whether the line looks like a row of a table wherever it stands
  * @param isSummary whether the line has the word for a sum or a tax
  */
-public record AmountLine(Set<BigDecimal> numbers, List<BigDecimal> amounts, Set<BigDecimal> percentages, int figures,
-        boolean hasDate, boolean isDistinctive, boolean isSummary, boolean isTax) {
+public record AmountLine(Set<BigDecimal> numbers, List<BigDecimal> amounts, BigDecimal deducted,
+        Set<BigDecimal> percentages, int figures, boolean hasDate, boolean isDistinctive, boolean isSummary, boolean isTax) {
     private static final int MAX_LINE_CHARS = 2_000;
     private static final Pattern NUMERAL = Pattern.compile(
             "(?<currency>\\p{Sc}\\h?)?(?<![\\d.,])(?<digits>\\d{1,3}(?:\\h\\d{3}){1,4}[.,]\\d\\d\\b|\\.?\\d++(?:[.,'’]\\d++){0,6}+)"
@@ -44,6 +45,7 @@ public record AmountLine(Set<BigDecimal> numbers, List<BigDecimal> amounts, Set<
         var numbers = new HashSet<BigDecimal>();
         var amounts = new ArrayList<BigDecimal>();
         var percentages = new HashSet<BigDecimal>();
+        var deducted = BigDecimal.ZERO;
         for (var numeral = NUMERAL.matcher(line); numeral.find();) {
             var digits = numeral.group("digits");
             var readings = readings(digits);
@@ -55,10 +57,12 @@ public record AmountLine(Set<BigDecimal> numbers, List<BigDecimal> amounts, Set<
             } else if (CENTS.matcher(digits).find() || numeral.group("currency") != null
                     || numeral.group("unit") != null || !hasCents && numeral.group("end") != null) {
                 amounts.addAll(readings);
+                boolean positive = Sign.of(line, numeral.start("digits"), numeral.end("digits")).positive();
+                deducted = positive || readings.isEmpty() ? BigDecimal.ZERO : readings.getFirst();
             }
         }
         var shape = LineShape.of(line);
-        return new AmountLine(numbers, amounts, percentages, (int) shape.figures(), shape.count(LineShape.Kind.DATE) > 0,
+        return new AmountLine(numbers, amounts, deducted, percentages, (int) shape.figures(), shape.count(LineShape.Kind.DATE) > 0,
                 shape.isDistinctive(), !amounts.isEmpty() && SimilarLines.namesSumOrTax(line), SimilarLines.namesTax(line));
     }
 

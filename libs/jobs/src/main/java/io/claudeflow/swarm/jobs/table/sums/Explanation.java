@@ -28,8 +28,8 @@ final class Explanation {
     /** With more amounts or longer combinations, nearly every difference would be explained by chance. */
     private static final int MAX_AMOUNTS = 12;
     private static final int MAX_COMBINED = 3;
-    private static final BigDecimal MAX_CASH_ROUNDING = new BigDecimal("0.05");
-    /** An element may go on in so many further lines. */
+    private static final BigDecimal CASH_STEP = new BigDecimal("0.05");
+    /** An element may have so many further lines above and below its amount. */
     private static final int LINES_OF_ELEMENT = 2;
     /** A price may be that of a hundred or of a thousand units. */
     private static final List<Integer> PRICE_UNITS = List.of(1, 100, 1000);
@@ -67,7 +67,8 @@ final class Explanation {
         }
         var difference = AmountLine.plain(outcome.difference());
         // A result that lacks exactly one of the record's own amounts is the wrong amount, as the net amount is when it is taken for the total.
-        if (outcome.figures().numbers().stream().anyMatch(number -> Amount.isNear(AmountLine.plain(number), difference))) {
+        if (outcome.given().value().abs().compareTo(outcome.computed().value().abs()) < 0
+                && outcome.figures().numbers().stream().anyMatch(number -> Amount.isNear(number.abs(), difference))) {
             return false;
         } else if (isCashRounding(difference, outcome.given().value())) {
             return true;
@@ -75,11 +76,13 @@ final class Explanation {
         return sums.isEmpty() ? explainsFields(check, outcome, operands) : explainsSum(sums, outcome, operands);
     }
 
-    /** A receipt may print its rounding anywhere. */
+    /** Many countries round cash to five cents, with or without saying so. Any other rounding has to be printed, but may stand anywhere. */
     private boolean isCashRounding(BigDecimal difference, BigDecimal result) {
-        return (difference.compareTo(MAX_CASH_ROUNDING) <= 0
-                || difference.compareTo(BigDecimal.ONE) < 0 && Amount.isWhole(result))
-                && lines.stream().anyMatch(line -> line.amounts().contains(difference));
+        if (result.remainder(CASH_STEP).signum() == 0 && difference.add(difference).compareTo(CASH_STEP) <= 0) {
+            return true;
+        }
+        return (difference.compareTo(CASH_STEP) <= 0 || difference.compareTo(BigDecimal.ONE) < 0 && Amount.isWhole(result))
+                && lines.stream().flatMap(line -> line.amounts().stream()).anyMatch(amount -> Amount.isNear(amount, difference));
     }
 
     private boolean explainsFields(RuleCheck check, Outcome outcome, List<BigDecimal> operands) {
@@ -157,11 +160,13 @@ final class Explanation {
     }
 
     private static boolean addsUp(List<Term> terms, BigDecimal rest, int allowed) {
-        for (int at = 0; at < terms.size() && allowed > 0; at++) {
+        for (int at = 0; at < terms.size(); at++) {
             var term = terms.get(at);
             var later = terms.subList(at + 1, terms.size());
-            if (term.adds() && isUsedUp(later, rest.subtract(term.amount()), allowed)
-                    || term.subtracts() && isUsedUp(later, rest.add(term.amount()), allowed)) {
+            // A cash rounding comes on top of the other amounts.
+            int left = allowed - (term.amount().compareTo(CASH_STEP) < 0 ? 0 : 1);
+            if (left >= 0 && (term.adds() && isUsedUp(later, rest.subtract(term.amount()), left)
+                    || term.subtracts() && isUsedUp(later, rest.add(term.amount()), left))) {
                 return true;
             }
         }
@@ -169,7 +174,7 @@ final class Explanation {
     }
 
     private static boolean isUsedUp(List<Term> later, BigDecimal rest, int allowed) {
-        return Amount.isNear(rest, BigDecimal.ZERO) || addsUp(later, rest, allowed - 1);
+        return Amount.isNear(rest, BigDecimal.ZERO) || addsUp(later, rest, allowed);
     }
 
     /** The line of an element may have a discount or a charge of its own, as an amount or as a percentage. */
@@ -200,7 +205,7 @@ final class Explanation {
     }
 
     private List<AmountLine> around(int line) {
-        return lines.subList(Math.max(0, line - 1), Math.min(lines.size(), line + LINES_OF_ELEMENT + 1));
+        return lines.subList(Math.max(0, line - LINES_OF_ELEMENT), Math.min(lines.size(), line + LINES_OF_ELEMENT + 1));
     }
 
     /** Whether the result is the computed amount with a percentage added or taken off. The sign is left out, because credit notes differ in it. */

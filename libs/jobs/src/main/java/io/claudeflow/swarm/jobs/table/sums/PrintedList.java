@@ -54,8 +54,9 @@ final class PrintedList {
     /** Whether a line has the shape of the elements, although no element of the answer comes from it. */
     boolean isLikeElement(int at) {
         var line = lines.get(at);
-        return !owned.get(at) && line.figures() >= figures && !line.isSummary()
-                && (at < end || at < subtotal && line.isDistinctive());
+        // A discount or a charge has a single figure, or a percentage beside it.
+        boolean hasShape = line.figures() >= figures || line.figures() > 1 && line.percentages().isEmpty();
+        return !owned.get(at) && hasShape && !line.isSummary() && (at < end || at < subtotal && line.isDistinctive());
     }
 
     /**
@@ -81,11 +82,15 @@ final class PrintedList {
                         || sum.signum() == computed.signum() && subtotals.contains(AmountLine.plain(sum)));
     }
 
-    /** Returns the amounts among the elements that may have been taken off. */
+    /** Returns the amounts among the elements that may have been taken off, and last the sum of those with a minus, as there may be many. */
     Stream<BigDecimal> discounts() {
-        return amountsOf(IntStream.range(owned.nextSetBit(0), end)
+        var places = IntStream.range(owned.nextSetBit(0), end)
                 .filter(at -> outcome.difference().signum() < 0 && !owned.get(at)
-                        && (isLikeElement(at) ? mayHaveDiscounts : at < last)));
+                        && (isLikeElement(at) ? mayHaveDiscounts : at < last))
+                .toArray();
+        var deducted = IntStream.of(places).mapToObj(at -> lines.get(at).deducted()).filter(amount -> amount.signum() > 0).toList();
+        return Stream.concat(amountsOf(IntStream.of(places)),
+                deducted.stream().reduce(BigDecimal::add).filter(_ -> deducted.size() > 1).stream());
     }
 
     private Stream<BigDecimal> amountsOf(IntStream some) {

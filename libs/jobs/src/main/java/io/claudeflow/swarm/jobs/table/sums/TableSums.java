@@ -6,8 +6,10 @@ import io.claudeflow.swarm.jobs.table.sums.Expression.Field;
 import io.claudeflow.swarm.jobs.table.sums.Expression.Sum;
 import io.claudeflow.swarm.jobs.table.sums.RuleCheck.Outcome;
 import io.claudeflow.swarm.tables.book.TableRules;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,7 +136,7 @@ public final class TableSums {
                 boolean isBacked = isFound && check.multiplies() && addsUp(check, record, all);
                 check.in(record)
                         .stream()
-                        .filter(outcome -> !outcome.holds() && !(isFound && isSumOfRelatedField(check, outcome, all))
+                        .filter(outcome -> !outcome.holds() && !(isFound && isVariantOfSum(check, outcome, all))
                                 && !(isBacked && explanation.showsReducedPrice(check, outcome))
                                 && !explanation.explains(check, outcome))
                         .forEach(outcome -> breaches.add(breach(check, outcome)));
@@ -151,21 +153,29 @@ public final class TableSums {
     }
 
     /**
-     * The lines of one invoice add up to its net amount, and those of another to its total. Either is right if the sum fits into a rule that relates the
-     * two fields.
+     * The lines of one invoice add up to its net amount, and those of another to its total, so a found rule about a sum allows for both. It accepts a
+     * result that exceeds the sum by another field, and a sum that fits in place of a field into the rule that relates these fields.
      */
-    private static boolean isSumOfRelatedField(RuleCheck check, Outcome outcome, List<RuleCheck> all) {
-        var result = check.rule().right();
-        return !check.rule().all(Sum.class).isEmpty() && all.stream()
+    private boolean isVariantOfSum(RuleCheck check, Outcome outcome, List<RuleCheck> all) {
+        var sums = check.rule().all(Sum.class);
+        var figures = outcome.figures();
+        if (sums.size() != 1) {
+            return false;
+        }
+        var own = check.rule().operands();
+        var sum = check.value(sums.getFirst(), figures, Map.of()).orElse(Amount.exact(BigDecimal.ZERO));
+        boolean addsField = own.size() == 2 && fields.in(check.scope())
+                .stream()
+                .filter(field -> !own.contains(field))
+                .flatMap(field -> Stream.ofNullable(figures.value(field.name())))
+                .anyMatch(value -> sum.value().signum() != 0 && Amount.isNear(value, outcome.difference()));
+        return addsField || all.stream()
                 .filter(other -> other.scope().equals(check.scope()) && other.rule().all(Sum.class).isEmpty()
-                        && !other.multiplies() && other.rule().operands().contains(result))
+                        && !other.multiplies() && !Collections.disjoint(other.rule().operands(), own))
                 .anyMatch(other -> other.rule()
                         .operands()
                         .stream()
-                        .filter(field -> !field.equals(result))
-                        .anyMatch(field -> other.in(outcome.figures(), Map.of(field, outcome.computed()))
-                                .filter(Outcome::holds)
-                                .isPresent()));
+                        .anyMatch(field -> other.in(figures, Map.of(field, sum)).filter(Outcome::holds).isPresent()));
     }
 
     private static Breach breach(RuleCheck check, Outcome outcome) {

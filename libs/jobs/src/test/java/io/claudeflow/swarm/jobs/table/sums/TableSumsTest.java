@@ -151,6 +151,16 @@ class TableSumsTest {
                 reasons(sums, invoice("41.42", "2.48", "43.9", "23"), ""));
     }
 
+    @Test
+    void aRuleFromTaxFreeReceiptsAllowsForATaxOnTopButNotForOneTakenOff() {
+        var receipt = "{'tax': %s, 'total': %s, 'lines': [{'amount': 20.89}, {'amount': 4.26}]}";
+        var sums = sampled(List.of(receipt.formatted("0", "25.15")));
+        sums.choose(TableRules.NONE, TableRules.NONE, true);
+
+        assertEquals(List.of(), reasons(sums, receipt.formatted("1.51", "26.66"), ""));
+        assertEquals(1, reasons(sums, receipt.formatted("1.42", "23.73"), "").size());
+    }
+
     @ParameterizedTest
     @CsvSource({"false", "true"})
     void aRunningBalanceIsFoundInEitherOrderAndAcrossLinesWithoutABalance(boolean newestFirst) {
@@ -206,7 +216,17 @@ class TableSumsTest {
         var answer = "{'total': %s, 'lines': [{'amount': 2.13}, {'amount': 6.34}]}";
 
         assertEquals(0, breaches("sum(lines.amount) = total", answer.formatted("8.45"), receipt).size());
+        assertEquals(0, breaches("sum(lines.amount) = total", answer.formatted("8.45"), "Total  8,45").size());
         assertEquals(1, breaches("sum(lines.amount) = total", answer.formatted("7.92"), receipt).size());
+    }
+
+    @Test
+    void anyNumberOfDiscountsMayStandAmongTheLinesOfAReceipt() {
+        var receipt = "Tea  8.90\nOffer  -0.89\nJam  2.50\nOffer  -0.25\nOil  18.90\nOffer  -7.74\nRye  3.10\nOffer  -0.31\nTotal  24.21";
+        var rule = "sum(lines.amount) = total";
+
+        assertEquals(0, breaches(rule, invoice("null", "null", "24.21", "8.9 2.5 18.9 3.1"), receipt).size());
+        assertEquals(1, breaches(rule, invoice("null", "null", "24.21", "8.9 18.9 3.1"), receipt).size());
     }
 
     @ParameterizedTest
