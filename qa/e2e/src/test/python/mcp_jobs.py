@@ -70,6 +70,9 @@ async def tables(client):
     records = await report(client, "extract", paths=["stack.txt"], fields="town", split=True,
                            prompt='SAY {"records": [{"town": "Ulm"}, {"town": "Kiel"}]}')
     assert records["rowCount"] == 2, records
+    bills = await report(client, "extract", paths=["stack.txt"], fields="net:number, total:number", rules=["net*1.19=total"],
+                         prompt='SAY {"net": 100, "total": 100}')
+    assert bills["rules"] == {"stated": ["net * 1.19 = total"], "found": []}, bills
     await parts(client)
     return table["task"]
 

@@ -89,6 +89,9 @@ def tables():
     records = swarm.extract("-rows.csv", "town", split=True, prompt='SAY {"records": [{"town": "Ulm"}, {"town": "Kiel"}]}')
     assert [(row["record"], row["town"]) for row in records] == [(1, "Ulm"), (2, "Kiel")], records
 
+    bills = swarm.extract("-rows.csv", "net:number, total:number", rules="net*1.19=total", prompt='SAY {"net": 100, "total": 100}')
+    assert (bills.rules, bills.to_check[0].to_check) == (["net * 1.19 = total"], ["total"]), bills
+
     Path("invoices/broken.pdf").write_text("%PDF-1.7 and nothing else")
     Path("invoices/empty.txt").touch()
     failure = raised(ItemsFailed, swarm.extract, ["invoices"], "payer, amount:number, due:date")

@@ -59,25 +59,31 @@ final class Evidence {
      * @param covered the operands of the rules that are already chosen. A row in which a new operand only repeats one of them proves nothing, as the sum
      *        of the prices repeats the sum of the amounts while each quantity is one
      */
-    boolean provesRule(double logOfTried, Set<Expression> covered) {
+    boolean provesRule(double logOfTried, Set<Expression> covered, SumVariants variants) {
+        long fitting = 0;
         var seen = new HashSet<List<BigDecimal>>();
         int held = 0;
         boolean hasAddition = false;
         double digits = 0;
         for (var outcome : outcomes) {
             var numbers = operands.stream().flatMap(one -> number(one, outcome.figures()).stream()).toList();
-            if (isTelling(numbers) && !repeats(outcome.figures(), covered) && seen.add(numbers) && outcome.holds()) {
+            boolean fits = outcome.holds() || variants.fitsRelatedRule(outcome.figures());
+            fitting += fits ? 1 : 0;
+            if (isTelling(numbers, outcome) && !repeats(outcome.figures(), covered) && seen.add(numbers) && fits) {
                 held++;
                 digits += numbers.stream().mapToDouble(Evidence::digits).max().orElse(0);
                 hasAddition |= isAddition(outcome.figures());
             }
         }
+        // A second sum, such as that of the prices, needs more than a few rows that happen to fit.
+        hasAddition &= covered.stream().noneMatch(Sum.class::isInstance);
         double share = hasAddition && digits >= STRONG_DIGITS * held ? MIN_SHARE_IF_STRONG : MIN_SHARE;
         // One wrong answer can fulfil a long equation, as a doubled line makes the sum of the lines equal to the net amount, the tax and the total.
         boolean isShort = operands.size() <= SHORT_TERMS && check.rule().all(Sum.class).size() <= 1;
-        boolean oneRowIsEnough = (hasAddition || check.multiplies()) && (isShort || holding == outcomes.size());
+        boolean oneRowIsEnough = (hasAddition || check.multiplies()) && !check.isRunning()
+                && (isShort || holding == outcomes.size());
         return held >= (oneRowIsEnough ? 1 : 2) && held >= share * seen.size()
-                && holding >= share * outcomes.size()
+                && fitting >= share * outcomes.size()
                 && digits >= STRONG_DIGITS
                 && digits >= logOfChoices(seen.size(), held) + logOfTried + MARGIN_DIGITS;
     }
@@ -89,10 +95,10 @@ final class Evidence {
                 .filter(value -> value.signum() != 0);
     }
 
-    /** A line of a statement has either a debit or a credit. */
-    private boolean isTelling(List<BigDecimal> numbers) {
+    /** A line of a statement has either a debit or a credit. It equals the balance if the previous one is zero. */
+    private boolean isTelling(List<BigDecimal> numbers, Outcome outcome) {
         if (check.isRunning()) {
-            return !numbers.isEmpty();
+            return !numbers.isEmpty() && numbers.stream().noneMatch(one -> one.abs().compareTo(outcome.given().value().abs()) == 0);
         }
         return numbers.size() == operands.size() && (check.multiplies()
                 ? !numbers.contains(BigDecimal.ONE)
@@ -112,7 +118,10 @@ final class Evidence {
         return !check.multiplies() && check.rule()
                 .all(Sum.class)
                 .stream()
-                .allMatch(sum -> figures.all(fields.scopeOf(sum.summand())).limit(2).count() > 1);
+                .allMatch(sum -> figures.all(fields.scopeOf(sum.summand()))
+                        .filter(element -> number(sum.summand(), element).isPresent())
+                        .limit(2)
+                        .count() > 1);
     }
 
     /** Round amounts are frequent, so a zero at the end counts half. So does the zero that 8.6 has as an amount. */

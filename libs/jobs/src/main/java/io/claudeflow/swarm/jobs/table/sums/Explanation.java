@@ -61,7 +61,7 @@ final class Explanation {
             return false;
         }
         var sums = check.rule().all(Sum.class);
-        var operands = values(check.rule().all(Field.class).stream().map(Field::name), outcome.figures()).toList();
+        var operands = operands(check, outcome);
         if (sums.isEmpty() && !check.scope().isEmpty()) {
             return explainsElement(check, outcome, operands);
         }
@@ -99,6 +99,26 @@ final class Explanation {
     }
 
     private boolean explainsSum(List<Sum> sums, Outcome outcome, List<BigDecimal> operands) {
+        return printed(sums, outcome).filter(list -> !list.lacksOrRepeatsALine(operands)).filter(list -> {
+            var terms = new ArrayList<Term>();
+            list.discounts().forEach(amount -> terms.add(new Term(amount, false, true)));
+            terms.addAll(termsUpToResult(list.lastLine() + 1, outcome, operands, at -> !list.isLikeElement(at)));
+            return addsUp(terms, outcome);
+        }).isPresent();
+    }
+
+    /** Whether the document shows that the summed list lacks a line, or repeats one. */
+    boolean showsWrongList(RuleCheck check, Outcome outcome) {
+        return printed(check.rule().all(Sum.class), outcome)
+                .filter(list -> list.lacksOrRepeatsALine(operands(check, outcome)))
+                .isPresent();
+    }
+
+    private static List<BigDecimal> operands(RuleCheck check, Outcome outcome) {
+        return values(check.rule().all(Field.class).stream().map(Field::name), outcome.figures()).toList();
+    }
+
+    private Optional<PrintedList> printed(List<Sum> sums, Outcome outcome) {
         var amounts = new ArrayList<BigDecimal>();
         var owned = new BitSet();
         for (var sum : sums) {
@@ -110,17 +130,7 @@ final class Explanation {
                 }
             });
         }
-        if (owned.isEmpty()) {
-            return false;
-        }
-        var list = new PrintedList(lines, owned, amounts, outcome);
-        if (list.lacksOrRepeatsALine(operands)) {
-            return false;
-        }
-        var terms = new ArrayList<Term>();
-        list.discounts().forEach(amount -> terms.add(new Term(amount, false, true)));
-        terms.addAll(termsUpToResult(owned.length(), outcome, operands, at -> !list.isLikeElement(at)));
-        return addsUp(terms, outcome);
+        return owned.isEmpty() ? Optional.empty() : Optional.of(new PrintedList(lines, owned, amounts, outcome));
     }
 
     /** Returns the line with the amount that has most of the element's other numbers, and that no other element has taken. */
@@ -197,7 +207,7 @@ final class Explanation {
 
     /** Whether the document itself shows an element's factors beside a smaller amount, as a receipt does for an offer. */
     boolean showsReducedPrice(RuleCheck check, Outcome outcome) {
-        var operands = values(check.rule().names(), outcome.figures()).toList();
+        var operands = operands(check, outcome);
         return outcome.difference().signum() < 0 && lineOf(outcome.given().value(), outcome.figures(), new BitSet())
                 .filter(line -> operands.stream()
                         .allMatch(number -> around(line).stream().anyMatch(one -> one.numbers().contains(number))))

@@ -51,6 +51,10 @@ final class PrintedList {
         return IntStream.range(last + 1, lines.size()).filter(at -> wanted.test(lines.get(at))).findFirst().orElse(lines.size());
     }
 
+    int lastLine() {
+        return last;
+    }
+
     /** Whether a line has the shape of the elements, although no element of the answer comes from it. */
     boolean isLikeElement(int at) {
         var line = lines.get(at);

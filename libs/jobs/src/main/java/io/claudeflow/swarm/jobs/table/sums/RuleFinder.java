@@ -98,7 +98,8 @@ final class RuleFinder {
             // Only a sum makes such a rule new, so all fields count as covered.
             covered.addAll(fields.in(check.scope()));
         }
-        if (isNew && (kept.contains(check) || evidence.provesRule(candidates.logOfTried(check.rule()), covered))) {
+        if (isNew && (kept.contains(check) || evidence.provesRule(candidates.logOfTried(check.rule()), covered,
+                new SumVariants(check, rivals(check.scope(), Kind.ADDITION).filter(rival -> !dropped.contains(rival)).toList(), fields)))) {
             taken.add(check);
             found.add(check);
         }

@@ -6,12 +6,9 @@ import io.claudeflow.swarm.jobs.table.sums.Expression.Field;
 import io.claudeflow.swarm.jobs.table.sums.Expression.Sum;
 import io.claudeflow.swarm.jobs.table.sums.RuleCheck.Outcome;
 import io.claudeflow.swarm.tables.book.TableRules;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -131,18 +128,25 @@ public final class TableSums {
         var all = Stream.concat(stated.stream(), found.stream()).toList();
         var breaches = new ArrayList<Breach>();
         for (var record : Figures.of(answer, hasRecords, new NumberFields())) {
-            for (var check : all) {
-                boolean isFound = found.contains(check);
-                boolean isBacked = isFound && check.multiplies() && addsUp(check, record, all);
-                check.in(record)
-                        .stream()
-                        .filter(outcome -> !outcome.holds() && !(isFound && isVariantOfSum(check, outcome, all))
-                                && !(isBacked && explanation.showsReducedPrice(check, outcome))
-                                && !explanation.explains(check, outcome))
+            for (var check : stated) {
+                unexplained(check, record, explanation).forEach(outcome -> breaches.add(breach(check, outcome)));
+            }
+            // Nobody has said that a found rule is meant strictly, so it allows for more.
+            for (var rule : found) {
+                var variants = new SumVariants(rule, all, fields);
+                var check = variants.formFor(record);
+                boolean isBacked = check.multiplies() && addsUp(check, record, all);
+                unexplained(check, record, explanation)
+                        .filter(outcome -> !variants.accept(outcome, explanation)
+                                && !(isBacked && explanation.showsReducedPrice(check, outcome)))
                         .forEach(outcome -> breaches.add(breach(check, outcome)));
             }
         }
         return breaches;
+    }
+
+    private static Stream<Outcome> unexplained(RuleCheck check, Figures record, Explanation explanation) {
+        return check.in(record).stream().filter(outcome -> !outcome.holds() && !explanation.explains(check, outcome));
     }
 
     /** Whether the results of a rule about elements fulfil another rule that sums them up. */
@@ -150,32 +154,6 @@ public final class TableSums {
         return all.stream()
                 .filter(other -> other.rule().operands().contains(new Sum(check.rule().right())))
                 .anyMatch(other -> other.in(record).stream().anyMatch(Outcome::holds));
-    }
-
-    /**
-     * The lines of one invoice add up to its net amount, and those of another to its total, so a found rule about a sum allows for both. It accepts a
-     * result that exceeds the sum by another field, and a sum that fits in place of a field into the rule that relates these fields.
-     */
-    private boolean isVariantOfSum(RuleCheck check, Outcome outcome, List<RuleCheck> all) {
-        var sums = check.rule().all(Sum.class);
-        var figures = outcome.figures();
-        if (sums.size() != 1) {
-            return false;
-        }
-        var own = check.rule().operands();
-        var sum = check.value(sums.getFirst(), figures, Map.of()).orElse(Amount.exact(BigDecimal.ZERO));
-        boolean addsField = own.size() == 2 && fields.in(check.scope())
-                .stream()
-                .filter(field -> !own.contains(field))
-                .flatMap(field -> Stream.ofNullable(figures.value(field.name())))
-                .anyMatch(value -> sum.value().signum() != 0 && Amount.isNear(value, outcome.difference()));
-        return addsField || all.stream()
-                .filter(other -> other.scope().equals(check.scope()) && other.rule().all(Sum.class).isEmpty()
-                        && !other.multiplies() && !Collections.disjoint(other.rule().operands(), own))
-                .anyMatch(other -> other.rule()
-                        .operands()
-                        .stream()
-                        .anyMatch(field -> other.in(figures, Map.of(field, sum)).filter(Outcome::holds).isPresent()));
     }
 
     private static Breach breach(RuleCheck check, Outcome outcome) {

@@ -149,6 +149,12 @@ class TableSumsTest {
         assertEquals(List.of(), reasons(sums, invoice("41.42", "2.48", "43.9", "23 20.9"), ""));
         assertEquals(List.of("the rule " + LINES + " gives 23.00, but net is 41.42"),
                 reasons(sums, invoice("41.42", "2.48", "43.9", "23"), ""));
+        assertEquals(List.of(), reasons(sums, invoice("78.3", "4.7", "83", "55 29"),
+                "Rods  55.00\nBrackets  29.00\nSubtotal  84.00\nDiscount  1.00\nTotal  83.00\n6 %  78.30  4.70"));
+        assertEquals(1, reasons(sums, invoice("543", "29.87", "572.87", "495"),
+                "Oil  495.00\nJam  48.00\nNet total  543.00\nBase  48.00\nVAT  29.87\nTotal  572.87").size());
+        assertEquals(List.of("the rule sum(lines.amount) = total gives 23.00, but total is 43.90"),
+                reasons(sums, invoice("null", "2.48", "43.9", "23"), ""));
     }
 
     @Test
