@@ -69,6 +69,14 @@ class RealUserFilesIT {
         }
     }
 
+    /** The models are copied to the volume of the service, as for a cluster without the internet. */
+    @Nested
+    class Photos extends PhotoScenarios {
+        Photos() {
+            super(files, "/data/recognition", "k exec -i c-neural-0 --");
+        }
+    }
+
     @Nested
     class Divisions extends DivisionScenarios {
         Divisions() {

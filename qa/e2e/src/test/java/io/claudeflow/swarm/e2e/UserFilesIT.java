@@ -151,6 +151,13 @@ class UserFilesIT {
     }
 
     @Nested
+    class Photos extends PhotoScenarios {
+        Photos() {
+            super(files, swarm.dataDirectory().resolveSibling("recognition").toString(), "");
+        }
+    }
+
+    @Nested
     class Divisions extends DivisionScenarios {
         Divisions() {
             super(files);

@@ -51,6 +51,17 @@ class ModelReportTest {
     }
 
     @Test
+    void aServiceThatOnlyRecognizesTextGetsNoOtherModel() {
+        var cluster = YAML.unmarshal("""
+                metadata: {name: c, uid: u}
+                spec: {neural: {enabled: false, textRecognition: true,
+                  models: [{name: words, type: embedding, path: /w}, {name: greek, type: text-recognition, path: /g}]}}
+                """, SwarmCluster.class);
+        var declared = ModelDeclarations.of(cluster, List.of(agent("a", "u", "{name: own, path: /a}")));
+        assertEquals(List.of("greek"), declared.stream().map(DeclaredModel::name).toList());
+    }
+
+    @Test
     void aModelIsForTheAgentsOfThisSwarmThatGiveTheSamePath() {
         var own = "{name: own, path: /a}";
         var agents = List.of(agent("a", "u", own), agent("b", "u", own), agent("c", "u", "own"),

@@ -101,7 +101,7 @@ public record InterruptedTable(KubeObject cluster, TableFile file, @Nullable Int
     }
 
     /** Ends each open run, with its pending answer if it has one. Returns whether one had. */
-    static boolean settle(List<JsonNode> runs, Map<String, String> answers) {
+    private static boolean settle(List<JsonNode> runs, Map<String, String> answers) {
         for (var run : runs) {
             if (run instanceof ObjectNode fields && isOpen(run)) {
                 var answer = answers.get(run.path("step").asText());
