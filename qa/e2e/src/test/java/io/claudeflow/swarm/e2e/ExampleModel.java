@@ -21,6 +21,16 @@ final class ExampleModel {
             new Invoice("Tillery Dental Group", "2068.61", "2026-10-18"),
             new Invoice("Saltbush Corner Cafe", "347.27", "2026-10-06"),
             new Invoice("Norrvale Foods AG", "12972", "2026-10-30"));
+    /** By the names of their files. The hosting invoice has its net amount as the total, and the receipt a wrong digit. */
+    private static final Map<String, String> AMOUNTS = Map.of(
+            "alderwick", amounts("Alderwick Print Ltd", "2026-09-14", "1050", "210", "1260"),
+            "atelier", amounts("Atelier Verdane", "2026-09-25", "2874.5", "574.9", "3449.4"),
+            "birkenfeld", amounts("Birkenfeld Hosting GmbH", "2026-09-21", "1208.4", "229.6", "1208.4"),
+            "cedar", amounts("Cedar Gap Office Supply", "2026-09-18", "1924.29", "144.32", "2068.61"),
+            "dunmore", amounts("Dunmore Creek Plumbing", "2026-09-22", "315.7", "31.57", "347.27"),
+            "firnhorn", amounts("Firnhorn Labs AG", "2026-09-30", "12000", "972", "12972"),
+            "gullwing", amounts("Gullwing Stationers", "2026-09-24", "11.17", "2.23", "18.4"));
+    private static final Pattern SAMPLE = Pattern.compile("(?:invoices|receipts)/([a-z]+)-");
     private static final List<Map.Entry<String, Integer>> LINES = List.of(Map.entry("Autumn catalogue, 48 pages", 920),
             Map.entry("Window posters, A1", 130));
     private static final String MULTIPLY = "perl -pi -e 's/price [+] quantity/price * quantity/' cart.py";
@@ -52,11 +62,21 @@ final class ExampleModel {
         if (turn.prompt().contains("happy")) {
             return "SAY {\"happy\": " + turn.prompt().matches("(?is).*\\bwell\\b.*") + "}";
         }
+        var request = turn.request().toString();
+        var sample = SAMPLE.matcher(request);
+        if (request.contains("\"seller\"") && sample.find()) {
+            return "SAY " + AMOUNTS.get(sample.group(1));
+        }
         return INVOICES.stream()
                 .filter(invoice -> turn.prompt().contains(invoice.payer()))
                 .findFirst()
                 .map(invoice -> "SAY " + fields(invoice, turn))
                 .orElse("SAY OK");
+    }
+
+    private static String amounts(String seller, String date, String net, String tax, String total) {
+        return """
+                {"seller": "%s", "date": "%s", "net": %s, "tax": %s, "total": %s}""".formatted(seller, date, net, tax, total);
     }
 
     static String review(Turn turn) {

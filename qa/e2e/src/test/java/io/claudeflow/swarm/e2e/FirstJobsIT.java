@@ -39,6 +39,7 @@ class FirstJobsIT {
             reader.terminal.ok("export KUBECONFIG='" + swarm.kubeconfig() + "'");
             reader.replace("swarm fix ", "swarm fix -n first ");
             reader.replace("swarm extract ", "swarm extract -n first ");
+            // This swarm has no neural service, so only the sum shows that the photo's total is wrong.
             reader.follow("README.md");
             reader.terminal.ok("test -s ~/invoices.xlsx; cd ~/shop; python3 -m unittest").says("Ran 2 tests");
             reader.terminal.ok("cd ~/units; python3 lint.py").says("Findings: 0");

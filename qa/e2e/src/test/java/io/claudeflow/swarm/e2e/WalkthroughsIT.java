@@ -21,9 +21,16 @@ class WalkthroughsIT {
     private static final String OWNER = "https://git.example.com/acme";
     private static final Duration ROUND = Duration.ofMinutes(3);
 
+    private static void provideModels(Walkthrough reader) {
+        var models = System.getenv("SWARM_TEST_RECOGNITION_MODELS");
+        assumeTrue(models != null, "SWARM_TEST_RECOGNITION_MODELS names no models (CONTRIBUTING.md)");
+        reader.terminal.ok("export SWARM_RECOGNITION_MODELS='" + models + "'");
+    }
+
     @Test
     void theReadmesSwarmTakesOverFromItsTwoJobs(@TempDir Path home) throws IOException {
         try (var reader = new Walkthrough(home)) {
+            provideModels(reader);
             reader.follow("README.md");
             reader.terminal.ok(ShellBlock.under("README.md", "Start").strip() + " --detach");
             ShellBlock.of("README.md").stream().filter(block -> block.where() == Where.TERMINAL).forEach(reader::type);
@@ -42,6 +49,7 @@ class WalkthroughsIT {
     @Test
     void theGuideForDocumentsGivesItsTables(@TempDir Path home) throws IOException {
         try (var reader = new Walkthrough(home)) {
+            provideModels(reader);
             reader.follow("docs/guides/documents-to-tables.md");
             reader.terminal.ok("python3 -m zipfile -e invoices.xlsx workbook; grep -r 'Norrvale Foods AG' workbook");
         }
