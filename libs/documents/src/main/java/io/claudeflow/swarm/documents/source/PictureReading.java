@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +24,13 @@ final class PictureReading {
     private static final int MAX_WORDS_OF_TEXT = 24;
     /** A text resembles another one if at most one of so many characters differs. */
     private static final int CHARS_PER_DIFFERENCE = 4;
+    /** A text with more digits than one in so many characters is a code. */
+    private static final int CHARS_PER_DIGIT = 3;
+    private static final int MIN_DESCRIPTION_CHARS = 7;
     private static final int MIN_NUMBER_CHARS = 3;
     private static final int CENT_DIGITS = 2;
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}\\p{N}]++");
-    private static final Pattern DIGIT = Pattern.compile("\\d");
+    private static final Pattern NO_DIGITS = Pattern.compile("\\D++");
 
     private final List<Section> pictures;
     private @Nullable List<Word> words;
@@ -45,12 +49,26 @@ final class PictureReading {
         pictures = sections.stream().filter(section -> section.passage.recognized()).toList();
     }
 
-    /** Finds a name in which the recognition has only confused characters that look alike. A text with digits has to be exact. */
+    /**
+     * Finds a name in which the recognition has only confused characters that look alike. The description of an element is small print, so it may
+     * also differ in an accent or a letter. A code has to be exact.
+     */
     Optional<Hits.Hit> lookAlike(AnswerValues.Value value) {
-        return text(value).filter(text -> !DIGIT.matcher(text).find())
-                .map(PictureReading::shapes)
-                .flatMap(wanted -> phrases(wanted, 2).filter(one -> shapes(one.folded()).equals(wanted)).findFirst())
+        boolean isName = value.element().isEmpty();
+        return text(value).filter(text -> isName ? digits(text).isEmpty() : CHARS_PER_DIGIT * digits(text).length() <= text.length())
+                .flatMap(wanted -> phrases(wanted, 1)
+                        .filter(one -> shapes(one.folded()).equals(shapes(wanted)) || !isName && differInOneLetter(wanted, one.folded()))
+                        .min(Comparator.comparingInt(one -> Math.abs(one.folded().length() - wanted.length()))))
                 .map(one -> new Hits.Hit(one.section(), one.section().line(one.start()), one.start(), one.end()));
+    }
+
+    private static boolean differInOneLetter(String wanted, String read) {
+        return wanted.length() >= MIN_DESCRIPTION_CHARS && digits(wanted).equals(digits(read))
+                && EditDistance.between(shapes(wanted), shapes(read)) == 1;
+    }
+
+    private static String digits(String text) {
+        return NO_DIGITS.matcher(text).replaceAll("");
     }
 
     /** Names the number, the date or the text of the pictures that resembles the value most. Empty: none resembles it. */

@@ -64,6 +64,20 @@ class PictureReadingTest {
         assertEquals(List.of(match), found.values().stream().map(Place::match).toList());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Lemon bleach 900 ml | LEMON BLEACH 9OOML  | true
+            Lemon bleach 900 ml | LEMÓN BLEACH 900ML  | true
+            Lemon bleach 900 ml | LEMON BLEACH 400ML  | false
+            Lemon bleach 900 ml | MELON BLEACH 900ML  | false
+            Pen                 | PIN                 | false
+            AB-0417             | AB-O417             | false
+            """)
+    void theDescriptionOfAnElementMayDifferInOneLetter(String description, String read, boolean found) throws JsonProcessingException {
+        var lookup = lookUp("[{\"text\": \"" + description + "\"}]", Passage.ofRecognized("", 0, read));
+        assertEquals(found, lookup.missing().isEmpty());
+    }
+
     private static Lookup lookUp(String value, Passage passage) throws JsonProcessingException {
         return Lookup.inDocument(new ObjectMapper().readTree("{\"value\": " + value + "}"), MissingNode.getInstance(), List.of(passage));
     }
