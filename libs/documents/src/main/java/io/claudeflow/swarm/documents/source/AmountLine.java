@@ -16,9 +16,11 @@ import java.util.stream.Stream;
  * @param figures how many of the line's cells are numbers or dates
  * @param isDistinctive whether the line looks like a row of a table wherever it stands
  * @param isSummary whether the line has the word for a sum or a tax
+ * @param isSubtotal whether the line has the word for a subtotal, which further items may follow
  */
 public record AmountLine(Set<BigDecimal> numbers, List<BigDecimal> amounts, BigDecimal deducted,
-        Set<BigDecimal> percentages, int figures, boolean hasDate, boolean isDistinctive, boolean isSummary, boolean isTax) {
+        Set<BigDecimal> percentages, int figures, boolean hasDate, boolean isDistinctive, boolean isSummary,
+        boolean isSubtotal, boolean isTax) {
     private static final int MAX_LINE_CHARS = 2_000;
     private static final Pattern NUMERAL = Pattern.compile(
             "(?<currency>\\p{Sc}\\h?)?(?<![\\d.,])(?<digits>\\d{1,3}(?:\\h\\d{3}){1,4}[.,]\\d\\d\\b|\\.?\\d++(?:[.,'’]\\d++){0,6}+)"
@@ -63,7 +65,8 @@ public record AmountLine(Set<BigDecimal> numbers, List<BigDecimal> amounts, BigD
         }
         var shape = LineShape.of(line);
         return new AmountLine(numbers, amounts, deducted, percentages, (int) shape.figures(), shape.count(LineShape.Kind.DATE) > 0,
-                shape.isDistinctive(), !amounts.isEmpty() && SimilarLines.namesSumOrTax(line), SimilarLines.namesTax(line));
+                shape.isDistinctive(), !amounts.isEmpty() && SimilarLines.namesSumOrTax(line),
+                !amounts.isEmpty() && SimilarLines.namesSubtotal(line), SimilarLines.namesTax(line));
     }
 
     private static List<BigDecimal> readings(String numeral) {

@@ -108,6 +108,10 @@ final class SimilarLines {
         return SUM.matcher(text).find() || namesTax(text);
     }
 
+    static boolean namesSubtotal(String text) {
+        return CARRIED.matcher(text).find();
+    }
+
     static boolean namesTax(String text) {
         return TAX.matcher(text).lookingAt();
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
 import io.claudeflow.swarm.tables.book.EarlierAnswer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,14 +23,18 @@ public final class EmptyCellMarks {
 
     private EmptyCellMarks() {}
 
-    /** Counts in how many rows each column is filled. */
+    /** Knows in which rows each column is filled. */
     private static final class Columns {
-        private final Map<String, Integer> filled = new LinkedHashMap<>();
+        private final Map<String, BitSet> filled = new LinkedHashMap<>();
+        /** The rows in which each column has a number other than zero. */
+        private final Map<String, BitSet> amounts = new HashMap<>();
         /** How many earlier rows have each column. A workbook lacks a column that is new, or that a person has deleted. */
         private final Map<String, Integer> onlyEarlier = new HashMap<>();
         /** The columns of this run, which may have other fields than an earlier one. */
         private final Set<String> asked = new HashSet<>();
         private int rows;
+        /** Counts the rows of this run and the earlier ones. */
+        private int allRows;
 
         void add(TableRow row) {
             rows++;
@@ -45,16 +50,33 @@ public final class EmptyCellMarks {
         private void countFilled(TableRow row) {
             row.cells().forEach((column, value) -> {
                 if (!value.isContainerNode() && !TableRow.isEmpty(value)) {
-                    filled.merge(column, 1, Integer::sum);
+                    filled.computeIfAbsent(column, _ -> new BitSet()).set(allRows);
+                }
+                if (isAmount(value)) {
+                    amounts.computeIfAbsent(column, _ -> new BitSet()).set(allRows);
                 }
             });
+            allRows++;
+        }
+
+        private static boolean isAmount(JsonNode value) {
+            return value.isNumber() && value.doubleValue() != 0;
+        }
+
+        /** Whether the row has an amount in a column that never has one beside this column's amounts, as a credit takes the place of a debit. */
+        boolean hasAlternative(TableRow row, String column) {
+            var own = amounts.get(column);
+            return own != null && amounts.entrySet()
+                    .stream()
+                    .anyMatch(other -> isAmount(row.json().at(other.getKey())) && !other.getValue().intersects(own));
         }
 
         /** Returns the columns in which an empty cell is an exception. */
         List<String> usuallyFilled(int least) {
             return filled.entrySet().stream().filter(column -> asked.contains(column.getKey())).filter(column -> {
                 int others = rows + onlyEarlier.getOrDefault(column.getKey(), 0) - 1;
-                return column.getValue() >= least && EMPTY_ONE_OF * (others - column.getValue()) <= others;
+                int count = column.getValue().cardinality();
+                return count >= least && EMPTY_ONE_OF * (others - count) <= others;
             }).map(Map.Entry::getKey).toList();
         }
     }
@@ -81,8 +103,10 @@ public final class EmptyCellMarks {
         for (int at = 0; at < runs.size() && !expected.isEmpty(); at++) {
             var run = runs.get(at);
             var empty = new ArrayList<String>();
+            var subtask = run.path("subtask").asText();
+            var columns = bySubtask.getOrDefault(subtask, new Columns());
             TableRow.ofRun(run, schemas)
-                    .forEach(row -> find(row, expected.getOrDefault(run.path("subtask").asText(), List.of()), run, empty));
+                    .forEach(row -> find(row, columns, expected.getOrDefault(subtask, List.of()), run, empty));
             if (!empty.isEmpty()) {
                 RunMarks.change(run, sources -> empty.forEach(pointer -> RunMarks
                         .addDoubt(sources.withObjectProperty("values").withObjectProperty(pointer), EMPTY)));
@@ -91,10 +115,11 @@ public final class EmptyCellMarks {
         }
     }
 
-    private static void find(TableRow row, List<String> expected, JsonNode run, List<String> empty) {
+    private static void find(TableRow row, Columns table, List<String> expected, JsonNode run, List<String> empty) {
         var cells = row.cells();
         for (var column : expected) {
-            if (TableRow.isEmpty(row.json().at(column)) && !isSettled(row, column, run)) {
+            if (TableRow.isEmpty(row.json().at(column)) && !isSettled(row, column, run)
+                    && !table.hasAlternative(row, column)) {
                 empty.add(row.pointer() + column);
             }
         }
@@ -103,7 +128,7 @@ public final class EmptyCellMarks {
             var columns = new Columns();
             elements.forEach(columns::add);
             var filled = columns.usuallyFilled(MIN_FILLED_ELEMENTS);
-            elements.forEach(element -> find(element, filled, run, empty));
+            elements.forEach(element -> find(element, columns, filled, run, empty));
         });
     }
 

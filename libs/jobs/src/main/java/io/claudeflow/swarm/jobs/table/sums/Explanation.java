@@ -73,7 +73,7 @@ final class Explanation {
         } else if (isCashRounding(difference, outcome.given().value())) {
             return true;
         }
-        return sums.isEmpty() ? explainsFields(check, outcome, operands) : explainsSum(sums, outcome, operands);
+        return sums.isEmpty() ? explainsFields(check, outcome) : explainsSum(check, outcome, operands);
     }
 
     /** Many countries round cash to five cents, with or without saying so. Any other rounding has to be printed, but may stand anywhere. */
@@ -85,24 +85,31 @@ final class Explanation {
                 && lines.stream().flatMap(line -> line.amounts().stream()).anyMatch(amount -> Amount.isNear(amount, difference));
     }
 
-    private boolean explainsFields(RuleCheck check, Outcome outcome, List<BigDecimal> operands) {
+    private boolean explainsFields(RuleCheck check, Outcome outcome) {
         var names = check.rule().withResultLast().left().names().toList();
-        var start = values(names.stream().limit(1), outcome.figures()).flatMap(first -> linesWith(first).stream())
-                .findFirst();
-        if (start.isEmpty()) {
+        var first = names.isEmpty() ? null : outcome.figures().value(names.getFirst());
+        if (first == null || linesWith(first).isEmpty()) {
+            return false;
+        }
+        // A first term that no line calls a sum may be the amount of one item. The other items are no charges, and the right term may follow them.
+        boolean mayBeItem = summariesWith(first).isEmpty();
+        var terms = termsUpToResult(linesWith(first).getFirst(), check, outcome,
+                at -> !mayBeItem || lines.get(at).isSummary() || !lines.get(at).isDistinctive());
+        var fitting = AmountLine.plain(first.add(outcome.difference()));
+        if (mayBeItem && terms.stream().anyMatch(term -> term.amount().equals(fitting))) {
             return false;
         }
         // A tax for which the document prints only its rate leaves the field empty.
         boolean hasEmptyTerm = names.stream().anyMatch(name -> outcome.figures().value(name) == null);
-        return addsUp(termsUpToResult(start.get(), outcome, operands, _ -> true), outcome)
+        return addsUp(terms, outcome)
                 || hasEmptyTerm && percentages.stream().anyMatch(percent -> isChangedBy(percent, outcome, 1));
     }
 
-    private boolean explainsSum(List<Sum> sums, Outcome outcome, List<BigDecimal> operands) {
-        return printed(sums, outcome).filter(list -> !list.lacksOrRepeatsALine(operands)).filter(list -> {
+    private boolean explainsSum(RuleCheck check, Outcome outcome, List<BigDecimal> operands) {
+        return printed(check.rule().all(Sum.class), outcome).filter(list -> !list.lacksOrRepeatsALine(operands)).filter(list -> {
             var terms = new ArrayList<Term>();
             list.discounts().forEach(amount -> terms.add(new Term(amount, false, true)));
-            terms.addAll(termsUpToResult(list.lastLine() + 1, outcome, operands, at -> !list.isLikeElement(at)));
+            terms.addAll(termsUpToResult(list.lastLine() + 1, check, outcome, at -> !list.isLikeElement(at)));
             return addsUp(terms, outcome);
         }).isPresent();
     }
@@ -144,13 +151,18 @@ final class Explanation {
     }
 
     /** Returns the amounts from a line up to the next place of the result. */
-    private List<Term> termsUpToResult(int from, Outcome outcome, List<BigDecimal> operands, IntPredicate usable) {
+    private List<Term> termsUpToResult(int from, RuleCheck check, Outcome outcome, IntPredicate usable) {
+        var operands = operands(check, outcome);
+        // If the rule adds a tax itself, another tax is a part that this field lacks.
+        var added = check.rule().withResultLast().left().operands().skip(1).filter(Field.class::isInstance);
+        boolean hasTax = values(added.flatMap(Expression::names), outcome.figures())
+                .anyMatch(value -> summariesWith(value).stream().anyMatch(at -> lines.get(at).isTax()));
         var result = AmountLine.plain(outcome.given().value());
         var terms = new ArrayList<Term>();
         var end = linesWith(result).stream().filter(at -> at >= from).findFirst();
         for (int at = from; end.isPresent() && at <= end.get(); at++) {
             var line = lines.get(at);
-            if (usable.test(at)) {
+            if (usable.test(at) && !(hasTax && line.isTax())) {
                 // A tax never lowers a total, so it does not explain a net amount in the place of a total.
                 line.amounts()
                         .stream()
@@ -214,6 +226,24 @@ final class Explanation {
                 .isPresent();
     }
 
+    /**
+     * Whether the first term equals the result because it includes the other terms, as the subtotal of a receipt may include the tax. The document then
+     * shows that amount as two sums. It shows neither the computed amount nor such a large sum, and the amount without the tax at most afterwards.
+     */
+    boolean showsIncludedTerms(RuleCheck check, Outcome outcome) {
+        var result = AmountLine.plain(outcome.given().value());
+        var computed = AmountLine.plain(outcome.computed().value());
+        var places = summariesWith(result);
+        return !check.multiplies() && !check.isRunning() && check.rule().all(Sum.class).isEmpty()
+                && values(check.rule().withResultLast().left().names().limit(1), outcome.figures()).anyMatch(result::equals)
+                && places.size() > 1 && linesWith(computed).isEmpty()
+                && linesWith(outcome.given().value().add(outcome.difference())).stream().allMatch(at -> at >= places.get(1))
+                && lines.stream()
+                        .filter(AmountLine::isSummary)
+                        .flatMap(line -> line.amounts().stream())
+                        .allMatch(amount -> amount.add(CASH_STEP).compareTo(computed) < 0);
+    }
+
     private List<AmountLine> around(int line) {
         return lines.subList(Math.max(0, line - LINES_OF_ELEMENT), Math.min(lines.size(), line + LINES_OF_ELEMENT + 1));
     }
@@ -233,5 +263,13 @@ final class Explanation {
 
     private List<Integer> linesWith(BigDecimal number) {
         return linesOfNumber.getOrDefault(AmountLine.plain(number), List.of());
+    }
+
+    /** Returns the lines that have the amount and the word for a sum, a subtotal or a tax. */
+    private List<Integer> summariesWith(BigDecimal amount) {
+        return linesWith(amount).stream()
+                .filter(at -> lines.get(at).isSummary() || lines.get(at).isSubtotal())
+                .filter(at -> lines.get(at).amounts().contains(AmountLine.plain(amount)))
+                .toList();
     }
 }

@@ -138,6 +138,7 @@ public final class TableSums {
                 boolean isBacked = check.multiplies() && addsUp(check, record, all);
                 unexplained(check, record, explanation)
                         .filter(outcome -> !variants.accept(outcome, explanation)
+                                && !explanation.showsIncludedTerms(check, outcome)
                                 && !(isBacked && explanation.showsReducedPrice(check, outcome)))
                         .forEach(outcome -> breaches.add(breach(check, outcome)));
             }

@@ -208,4 +208,14 @@ class TableRowMarksTest {
 
         assertEquals(List.of("a.pdf to check: lines[7].amount" + EMPTY), marks());
     }
+
+    @Test
+    void aCreditTakesThePlaceOfADebitButALineWithNeitherIsToCheck() {
+        add("a.pdf", IntStream.range(0, 44)
+                .mapToObj(at -> "{'balance': %d, 'debit': %s, 'credit': %s}".formatted(900 + at, at < 40 ? at + 1 : null,
+                        at > 40 ? at : null))
+                .collect(Collectors.joining(",", "{'lines': [", "]}")));
+
+        assertEquals(List.of("a.pdf to check: lines[40].debit" + EMPTY), marks());
+    }
 }

@@ -216,6 +216,37 @@ class TableSumsTest {
         assertEquals(expected, breaches(rule, answer, INVOICE).size(), name);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            60  | 19 | 119 | 1 | Bolts  60.00;Nuts  40.00;Net  100.00;VAT  19.00;Total  119.00
+            60  | 19 | 119 | 1 | Bolts  4  15.00  60.00;Nuts  8  5.00  40.00;VAT  19.00;Total  119.00
+            60  | 19 | 119 | 0 | Goods  60.00;Freight  40.00;VAT  19.00;Total  119.00
+            60  | 19 | 119 | 0 | Subtotal  60.00;Freight  40.00;Net  100.00;VAT  19.00;Total  119.00
+            200 | 19 | 226 | 1 | Net  200.00;VAT 7 %  7.00;VAT 19 %  19.00;Total  226.00
+            200 | 19 | 226 | 0 | Net  200.00;Freight  7.00;VAT  19.00;Total  226.00
+            """)
+    void neitherAnItemNorASecondTaxIsACharge(String net, String tax, String total, int expected, String text) {
+        assertEquals(expected, breaches(NET_AND_TAX, invoice(net, tax, total, ""), text.replace(';', '\n')).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | Subtotal  42.40;incl. GST  2.40;Total  42.40
+            0 | Subtotal  42.40;Total  42.40;Cash  50.00;GST 6 %  40.00  2.40
+            1 | ''
+            1 | Subtotal  42.40;Net total  42.40;GST  2.40;Total  44.80
+            1 | Subtotal  42.40;Net total  42.40;GST  2.40;Freight  5.00;Total  49.80
+            1 | Subtotal  40.00;GST  2.40;Total  42.40;Total due  42.40
+            """)
+    void aFoundRuleAllowsForASubtotalThatIncludesTheTax(int expected, String text) {
+        var answer = invoice("42.4", "2.4", "42.4", "");
+        var sums = sampled(List.of(invoice("252.1", "47.9", "300", ""), invoice("46.68", "9.34", "56.02", ""), answer));
+        sums.choose(TableRules.NONE, TableRules.NONE, true);
+
+        assertEquals(expected, reasons(sums, answer, text.replace(';', '\n')).size());
+        assertEquals(1, breaches(NET_AND_TAX, answer, text.replace(';', '\n')).size());
+    }
+
     @Test
     void theRoundingOfAReceiptExplainsADifferenceButItsTaxDoesNot() {
         var receipt = "Tea  2,13\nCake  6,34\nTotal  8,45\nRounding  -0,02\nVAT 7 %  0,55\nNet  7,92\n";
