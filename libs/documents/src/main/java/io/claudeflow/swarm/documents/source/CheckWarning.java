@@ -38,6 +38,11 @@ public final class CheckWarning {
         return pointers.size() > NAMED_FIELDS ? names + " and " + (pointers.size() - NAMED_FIELDS) + " more" : names;
     }
 
+    /** Returns the end of the doubt about an amount that the answer also has at this pointer. */
+    public static String sharedWith(String pointer) {
+        return " has it only once, and " + name(pointer) + " has it too";
+    }
+
     /** Writes /lines/0/price as lines[0].price. */
     public static String name(String pointer) {
         var dotted = pointer.replaceAll("/(\\d+)(?=/|$)", "[$1]").replaceFirst("^/", "").replace('/', '.');

@@ -43,7 +43,7 @@ final class SharedAmounts {
                     && shape.count(LineShape.Kind.AMOUNT) >= example.count(LineShape.Kind.AMOUNT)
                     && standsOnce(pair, lines)) {
                 doubts.putIfAbsent(pair.second().pointer(), "its row (" + lines.get(pair.line()).place()
-                        + ") has it only once, and " + CheckWarning.name(pair.first().pointer()) + " has it too");
+                        + ")" + CheckWarning.sharedWith(pair.first().pointer()));
             }
         }
     }

@@ -89,6 +89,27 @@ public record Correction(String content, String item, Element element, SortedMap
         return values.values().stream().map(Value::time).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     }
 
+    /** Returns when a person last changed a number or a list of one content; the epoch if that never happened. */
+    static Instant lastChangeOfNumbers(List<Correction> corrections) {
+        return corrections.stream()
+                .flatMap(correction -> correction.values.values().stream())
+                .filter(one -> one.changed() && (one.value().isNumber() || one.was().isNumber() || one.value().isContainerNode()))
+                .map(Value::time)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    }
+
+    /** Whether a person has changed a number of one content after the last confirmation of a value. */
+    public static boolean hasOnlyOutdatedConfirmations(List<Correction> corrections) {
+        return corrections.stream()
+                .flatMap(correction -> correction.values.values().stream())
+                .filter(value -> !value.changed())
+                .map(Value::time)
+                .max(Comparator.naturalOrder())
+                .filter(lastChangeOfNumbers(corrections)::isAfter)
+                .isPresent();
+    }
+
     Correction with(SortedMap<String, Value> others, boolean isConfirmed) {
         return new Correction(content, item, element, others, isConfirmed, copies, fingerprint);
     }

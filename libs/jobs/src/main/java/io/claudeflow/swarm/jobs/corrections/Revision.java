@@ -19,6 +19,7 @@ import java.util.TreeMap;
 public final class Revision {
     private final Subject subject;
     private final Instant now;
+    private final Instant lastChange;
     private final Tally tally;
     private List<Correction> corrections;
     private CorrectedAnswer answer;
@@ -51,6 +52,7 @@ public final class Revision {
         this.now = now;
         this.tally = tally;
         corrections = present;
+        lastChange = Correction.lastChangeOfNumbers(present);
         answer = new CorrectedAnswer(subject.model(), present, subject.fields());
     }
 
@@ -209,6 +211,12 @@ public final class Revision {
         if (isNew) {
             var value = present.isMissingNode() ? NullNode.getInstance() : present;
             draft.values.put(address.relative(), new Correction.Value(value, value, false, now, ""));
+        }
+        // A confirmation accepts a sum only if no number was changed afterwards, so it can be given again.
+        var old = draft.values.get(address.relative());
+        if (old != null && !old.changed() && old.time().isBefore(lastChange)) {
+            draft.values.put(address.relative(), new Correction.Value(old.value(), old.was(), false, now, old.place()));
+            isNew = true;
         }
         if (isNew || !draft.confirmed) {
             tally.confirmed(subject.content(), address.row());

@@ -151,7 +151,9 @@ public record ItemRequest(@Nullable String each, @Nullable Boolean isolate, List
     /** What a task keeps about its table. */
     Map<String, String> annotations(@Nullable KubeObject original) {
         var annotations = new HashMap<>(explodeOf(original).annotations());
-        annotations.putAll(GivenRules.annotations(GivenRules.of(original)));
+        if (original != null) {
+            annotations.putAll(GivenRules.annotations(GivenRules.of(original)));
+        }
         annotations.putAll((collected == null ? Duplicates.NONE : collected.duplicates()).annotations());
         return annotations;
     }

@@ -198,7 +198,7 @@ public final class Submission {
         request.repositories().fields(repositories, null, null).writeTo(fields);
         var task = Tasks.manifest(request.draft(text), fields);
         request.allLabels().forEach((key, value) -> task.withObject("/metadata/labels").put(key, value));
-        annotations(null).forEach((key, value) -> task.withObject("/metadata/annotations").put(key, value));
+        Tasks.addAnnotations(task, annotations(null));
         return task;
     }
 

@@ -33,7 +33,7 @@ public record Tasks(KubeApi api, String namespace, Map<String, String> labels, M
         this(api, namespace, Map.of(), Map.of(), null);
     }
 
-    /** Returns a client that gives these annotations to a task that it creates, or to the running one that takes its place. */
+    /** Returns a client that gives these annotations to a task that it creates, or to the running one that takes its place. An empty value removes one. */
     public Tasks annotating(Map<String, String> added) {
         return new Tasks(api, namespace, labels, added, twins);
     }
@@ -158,7 +158,7 @@ public record Tasks(KubeApi api, String namespace, Map<String, String> labels, M
     }
 
     public KubeObject create(ObjectNode task) {
-        annotations.forEach(task.withObject("/metadata/annotations")::put);
+        addAnnotations(task, annotations);
         task.withObject("/metadata/annotations").put(PersonName.ANNOTATION, api.person());
         var running = twins == null ? Optional.<KubeObject>empty() : twins.of(task, namespace);
         if (running.isPresent()) {
@@ -182,13 +182,23 @@ public record Tasks(KubeApi api, String namespace, Map<String, String> labels, M
         }
     }
 
+    /** Gives a manifest those of the annotations that are not empty. */
+    public static void addAnnotations(ObjectNode task, Map<String, String> annotations) {
+        annotations.forEach((key, value) -> {
+            if (!value.isEmpty()) {
+                task.withObject("/metadata/annotations").put(key, value);
+            }
+        });
+    }
+
     /** Gives a task that exists the annotations of this object. */
     public KubeObject annotate(KubeObject task) {
-        if (task.map("metadata.annotations").entrySet().containsAll(annotations.entrySet())) {
+        var present = task.map("metadata.annotations");
+        if (annotations.entrySet().stream().allMatch(one -> one.getValue().equals(present.getOrDefault(one.getKey(), "")))) {
             return task;
         }
         var patch = JsonNodeFactory.instance.objectNode();
-        annotations.forEach(patch.withObject("/metadata/annotations")::put);
+        annotations.forEach((key, value) -> patch.withObject("/metadata/annotations").put(key, value.isEmpty() ? null : value));
         return api.patch(TaskPaths.one(namespace, task.name()), patch);
     }
 

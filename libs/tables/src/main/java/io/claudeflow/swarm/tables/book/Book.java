@@ -184,6 +184,18 @@ public final class Book implements Closeable {
         return answers.values().stream().map(EarlierAnswer.Builder::build).toList();
     }
 
+    /** Returns the digests of the items, in the order in which they were written. */
+    public List<String> contents() {
+        return found.values()
+                .stream()
+                .filter(sheet -> sheet.written().takesEdits())
+                .flatMap(sheet -> sheet.written().rows().stream())
+                .map(row -> row.subject().content())
+                .filter(content -> !content.isEmpty())
+                .distinct()
+                .toList();
+    }
+
     public TableRules rules() {
         return rules;
     }

@@ -15,9 +15,15 @@ import java.util.function.Function;
  *
  * @param edits what people have corrected or confirmed. An edit is among them until a table with its value as a confirmed one has been written
  * @param answers the answers for the items that the run does not have, in the order in which they were written
+ * @param contents the digests of all its items, in the order in which they were written
  */
-public record EarlierWorkbook(List<CellEdit> edits, List<EarlierAnswer> answers, TableRules rules) {
-    public static final EarlierWorkbook NONE = new EarlierWorkbook(List.of(), List.of(), TableRules.NONE);
+public record EarlierWorkbook(List<CellEdit> edits, List<EarlierAnswer> answers, TableRules rules, List<String> contents) {
+    public static final EarlierWorkbook NONE = ofRules(TableRules.NONE);
+
+    /** Returns what is known of a workbook that is not at hand. */
+    public static EarlierWorkbook ofRules(TableRules rules) {
+        return new EarlierWorkbook(List.of(), List.of(), rules, List.of());
+    }
 
     /**
      * Returns {@link #NONE} for a file that is absent or cannot be updated. Writing the table then says why.
@@ -31,10 +37,11 @@ public record EarlierWorkbook(List<CellEdit> edits, List<EarlierAnswer> answers,
             Function<Set<String>, Set<String>> elements, Consumer<String> warnings) {
         EarlierWorkbook read;
         try (var book = Book.open(file, heap)) {
-            read = new EarlierWorkbook(WorkbookEdits.of(book, warnings), book.answersExcept(contents), book.rules());
+            read = new EarlierWorkbook(WorkbookEdits.of(book, warnings), book.answersExcept(contents), book.rules(),
+                    book.contents());
         } catch (IOException | RuntimeException notOurs) {
             return NONE;
         }
-        return new EarlierWorkbook(WorkbookEdits.withElements(read.edits, elements), read.answers, read.rules);
+        return new EarlierWorkbook(WorkbookEdits.withElements(read.edits, elements), read.answers, read.rules, read.contents);
     }
 }

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.jobs.table.marks;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.documents.source.CheckWarning;
 import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.jobs.corrections.CorrectedAnswer;
 import io.claudeflow.swarm.jobs.corrections.Correction;
@@ -81,6 +82,18 @@ public final class CorrectedRun {
             facts.put("found", true).put("confirmed", true).remove("doubt");
             if (applied.changed()) {
                 facts.set("was", applied.was().isMissingNode() ? NullNode.getInstance() : applied.was());
+                settleSharedAmounts(values, pointer, answer);
+            }
+        });
+    }
+
+    /** An amount that two fields of an element had belongs to the other field once one of them is corrected. */
+    private static void settleSharedAmounts(ObjectNode values, String corrected, CorrectedAnswer answer) {
+        var element = corrected.substring(0, Math.max(0, corrected.lastIndexOf('/')));
+        Answers.leaves(answer.json().at(element), element, (pointer, _) -> {
+            if (values.path(pointer) instanceof ObjectNode facts
+                    && facts.path("doubt").asText().endsWith(CheckWarning.sharedWith(corrected))) {
+                facts.put("found", true).remove("doubt");
             }
         });
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.jobs.corrections.Correction;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
-import io.claudeflow.swarm.tables.book.EarlierAnswer;
+import io.claudeflow.swarm.tables.table.EarlierWorkbook;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * Marks a row that is probably the same document as an earlier row, such as the photo of an invoice. The two share an amount, a date or a number that
- * is otherwise unique in its column, and {@linkplain RowValues#resembles nearly all other values}. The time is linear in the number of rows.
+ * is otherwise unique in its column, and {@linkplain RowValues#resembles nearly all other values}. The time is nearly linear in the number of rows.
  */
 public final class SimilarRowMarks {
     static final String SIMILAR = "it is probably the same document as ";
@@ -32,7 +32,7 @@ public final class SimilarRowMarks {
      * @param run the index among the runs; -1: only the workbook has the row
      * @param record counted from 1; 0: the file is not split
      */
-    private record Row(int run, String subtask, String item, int record, RowValues values) {
+    private record Row(int run, String subtask, String item, String content, int record, RowValues values) {
         String name() {
             return (record == 0 ? "" : "record " + record + " of ") + item + (run < 0 ? " of an earlier run" : "");
         }
@@ -46,10 +46,10 @@ public final class SimilarRowMarks {
      * Call it after the corrections are applied. A confirmation in the later row clears the mark.
      *
      * @param schemas by their subtasks
-     * @param earlier the answers that only the workbook has. They count as earlier than all runs
+     * @param earlier the workbook that gets the table. Its items keep their order, and come before the new ones
      * @param corrections returns the corrections of a content
      */
-    public static void add(List<JsonNode> runs, Map<String, JsonNode> schemas, List<EarlierAnswer> earlier,
+    public static void add(List<JsonNode> runs, Map<String, JsonNode> schemas, EarlierWorkbook earlier,
             Function<String, List<Correction>> corrections) {
         var own = new ArrayList<Row>();
         var contents = new HashSet<List<String>>();
@@ -59,23 +59,29 @@ public final class SimilarRowMarks {
             // The rows of an input table are no documents, and a file with the same bytes has its mark already.
             if (!run.has("data") && !run.has("duplicateOf")
                     && (RunContents.of(run).isEmpty() || contents.add(List.of(subtask, RunContents.of(run))))) {
-                own.addAll(rows(at, subtask, run.path("item").asText(), TableRow.ofRun(run, schemas)));
+                own.addAll(rows(at, subtask, run.path("item").asText(), RunContents.of(run), TableRow.ofRun(run, schemas)));
             }
         }
+        var all = new ArrayList<Row>();
+        own.stream().map(Row::subtask).distinct().forEach(subtask -> earlier.answers().forEach(old -> all
+                .addAll(rows(-1, subtask, old.item(), old.content(), TableRow.ofAnswer(old.answer(), subtask, schemas)))));
+        all.addAll(own);
+        var places = new HashMap<String, Integer>();
+        earlier.contents().forEach(content -> places.put(content, places.size()));
+        all.sort(Comparator.comparingInt(row -> places.getOrDefault(row.content(), places.size())));
         var search = new SimilarRowMarks();
-        own.stream().map(Row::subtask).distinct().forEach(subtask -> earlier.stream()
-                .flatMap(old -> rows(-1, subtask, old.item(), TableRow.ofAnswer(old.answer(), subtask, schemas)).stream())
-                .forEach(search::index));
-        own.forEach(search::index);
-        for (int at = search.rows.size() - own.size(); at < search.rows.size(); at++) {
-            var row = search.rows.get(at);
-            search.original(at).ifPresent(first -> mark(runs, row, SIMILAR + first.name(), schemas, corrections));
+        all.forEach(search::index);
+        for (int at = 0; at < all.size(); at++) {
+            var row = all.get(at);
+            if (row.run() >= 0) {
+                search.original(at).ifPresent(first -> mark(runs, row, SIMILAR + first.name(), schemas, corrections));
+            }
         }
     }
 
-    private static List<Row> rows(int run, String subtask, String item, List<TableRow> parts) {
+    private static List<Row> rows(int run, String subtask, String item, String content, List<TableRow> parts) {
         return IntStream.range(0, parts.size())
-                .mapToObj(at -> new Row(run, subtask, item, parts.get(at).pointer().isEmpty() ? 0 : at + 1,
+                .mapToObj(at -> new Row(run, subtask, item, content, parts.get(at).pointer().isEmpty() ? 0 : at + 1,
                         RowValues.of(parts.get(at))))
                 .toList();
     }

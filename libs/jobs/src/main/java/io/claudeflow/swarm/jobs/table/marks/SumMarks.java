@@ -112,12 +112,13 @@ public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers) 
                 && run.at("/sources/values").valueStream().anyMatch(facts -> facts.has("line"));
     }
 
-    /** Returns the breaches that no person has accepted. A correction alone accepts none, because the corrected value may be mistyped. */
+    /** Returns the breaches that no person has accepted. A correction accepts none unless a confirmation follows it, because the corrected value may be mistyped. */
     private static List<Breach> open(JsonNode run, String text, TableSums sums, Context context) {
         var breaches = sums.breaches(answer(run), text);
         var values = run.at("/sources/values");
-        boolean hasConfirmation = !breaches.isEmpty()
-                && (context.corrections().apply(RunContents.of(run)).stream().anyMatch(Correction::confirmed)
+        var corrections = context.corrections().apply(RunContents.of(run));
+        boolean hasConfirmation = !breaches.isEmpty() && !Correction.hasOnlyOutdatedConfirmations(corrections)
+                && (corrections.stream().anyMatch(Correction::confirmed)
                         || values.valueStream().anyMatch(facts -> facts.has("confirmed") && !facts.has("was")));
         return breaches.stream().filter(breach -> !hasConfirmation || unconfirmed(breach, values).isPresent()).toList();
     }

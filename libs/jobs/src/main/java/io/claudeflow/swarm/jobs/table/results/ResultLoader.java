@@ -13,7 +13,6 @@ import io.claudeflow.swarm.jobs.table.marks.UnreadMarks;
 import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredField;
-import io.claudeflow.swarm.tables.table.EarlierWorkbook;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +42,7 @@ public final class ResultLoader {
         if (task.resource() != null && TaskEnd.of(task.resource()).isPresent()) {
             corrections.findContents();
         }
-        return corrections.applyAndMark(EarlierWorkbook.NONE);
+        return corrections.applyAndMark();
     }
 
     static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories, Consumer<String> warnings)

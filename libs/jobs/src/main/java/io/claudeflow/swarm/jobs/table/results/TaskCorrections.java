@@ -124,6 +124,11 @@ public final class TaskCorrections {
         }
     }
 
+    /** Like {@link #applyAndMark(EarlierWorkbook)}, for a table that goes to no workbook. It has the rules of the workbook that last got it. */
+    ItemResults applyAndMark() throws InterruptedException {
+        return applyAndMark(EarlierWorkbook.ofRules(GivenRules.ofWorkbook(task.resource())));
+    }
+
     /**
      * Reads and applies the submitter's corrections, and then updates the marks that depend on the whole table.
      *
@@ -140,7 +145,7 @@ public final class TaskCorrections {
         var sums = SumMarks.add(runs, new SumMarks.Context(results.schemas().values(), GivenRules.of(task.resource()),
                 earlier, StoredTexts.in(memory), stored::of), warnings);
         DuplicateMarks.add(runs, stored::of);
-        SimilarRowMarks.add(runs, results.schemas(), earlier.answers(), stored::of);
+        SimilarRowMarks.add(runs, results.schemas(), earlier, stored::of);
         EmptyCellMarks.add(runs, results.schemas(), earlier.answers());
         return results.with(sums);
     }

@@ -9,6 +9,8 @@ import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.service.HivemindClient;
 import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
@@ -20,8 +22,8 @@ import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
 import io.claudeflow.swarm.jobs.table.sums.GivenRules;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.tables.book.TableRules;
 import io.claudeflow.swarm.tables.table.CellEdit;
-import io.claudeflow.swarm.tables.table.EarlierWorkbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,21 +59,39 @@ public final class TaskRuns {
             @Nullable TableFile file, Listener listener) throws InterruptedException {
         var runs = results.runs();
         var corrections = new TaskCorrections(task, results, memory, listener::warn);
-        var earlier = EarlierWorkbook.NONE;
+        ItemResults marked;
         if (file != null && file.isWorkbook()) {
             corrections.findAllContents();
-            earlier = file.earlier(runs.stream().map(RunContents::of).collect(Collectors.toSet()),
+            var earlier = file.earlier(runs.stream().map(RunContents::of).collect(Collectors.toSet()),
                     contents -> WorkbookRuns.elements(runs, contents), listener);
             if (!storeEdits(corrections, earlier.edits(), task, api, listener)) {
                 for (int at = 0; at < runs.size(); at++) {
                     StoredRuns.changed(runs, at, ((ObjectNode) runs.get(at)).put(UNSTORED, true));
                 }
             }
+            marked = corrections.applyAndMark(earlier);
+            noteRules(api, task, earlier.rules(), listener);
+        } else {
+            marked = corrections.applyAndMark();
         }
-        var marked = corrections.applyAndMark(earlier);
         corrections.summary().forEach(listener::say);
         marked.sums().summary().forEach(listener::say);
         return marked;
+    }
+
+    /** Gives the rules of a workbook to all tasks of its table, so that the console and later commands check the sums as the workbook does. */
+    private static void noteRules(KubeApi api, NamedTask task, TableRules rules, Listener listener) {
+        var resource = task.resource();
+        if (resource == null || GivenRules.ofWorkbook(resource).equals(rules)) {
+            return;
+        }
+        try {
+            var tasks = new Tasks(api, resource.namespace()).annotating(GivenRules.annotationsOfWorkbook(rules));
+            TablePart.all(api, resource).forEach(tasks::annotate);
+        } catch (SwarmException e) {
+            listener.warn("only the workbook is checked with its rules, because " + task.name() + " cannot keep them: "
+                    + e.getMessage());
+        }
     }
 
     /** Stores the edits of a workbook as corrections. Returns false if the shared memory has not accepted them. */
@@ -110,12 +130,13 @@ public final class TaskRuns {
         var task = withSubmitter(api, named, runs);
         try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
             if (runs.stream().noneMatch(run -> run.has("sources")) && GivenRules.of(task.resource()).stated().isEmpty()
+                    && GivenRules.ofWorkbook(task.resource()).equals(TableRules.NONE)
                     && TaskCorrections.read(task, runs, memory, listener::warn).isEmpty()) {
                 return runs;
             }
             var whole = runs.stream().<JsonNode>map(JsonNode::deepCopy).toList();
             new TaskCorrections(task, ResultLoader.uncorrected(task, whole, memory, listener::warn), memory,
-                    listener::warn).applyAndMark(EarlierWorkbook.NONE).sums().summary().forEach(listener::say);
+                    listener::warn).applyAndMark().sums().summary().forEach(listener::say);
             return whole;
         }
     }

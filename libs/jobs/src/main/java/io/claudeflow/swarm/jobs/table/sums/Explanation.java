@@ -7,10 +7,12 @@ import io.claudeflow.swarm.jobs.table.sums.RuleCheck.Outcome;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +30,8 @@ final class Explanation {
     /** With more amounts or longer combinations, nearly every difference would be explained by chance. */
     private static final int MAX_AMOUNTS = 12;
     private static final int MAX_COMBINED = 3;
+    /** An element is looked for in so many lines with its amount, so that a long list of equal amounts takes linear time. */
+    private static final int MAX_CANDIDATES = 200;
     private static final BigDecimal CASH_STEP = new BigDecimal("0.05");
     /** An element may have so many further lines above and below its amount. */
     private static final int LINES_OF_ELEMENT = 2;
@@ -128,23 +132,33 @@ final class Explanation {
     private Optional<PrintedList> printed(List<Sum> sums, Outcome outcome) {
         var amounts = new ArrayList<BigDecimal>();
         var owned = new BitSet();
+        var free = new HashMap<BigDecimal, Set<Integer>>();
         for (var sum : sums) {
             outcome.figures().all(fields.scopeOf(sum.summand())).forEach(element -> {
                 var own = sum.names().map(element::value).filter(Objects::nonNull).toList();
                 if (!own.isEmpty()) {
                     amounts.add(own.getLast());
-                    lineOf(own.getLast(), element, owned).ifPresent(owned::set);
+                    var candidates = free.computeIfAbsent(AmountLine.plain(own.getLast()),
+                            amount -> new LinkedHashSet<>(linesWith(amount).stream().filter(at -> !owned.get(at)).toList()));
+                    lineOf(own.getLast(), element, candidates).ifPresent(at -> {
+                        owned.set(at);
+                        lines.get(at).numbers().stream().map(free::get).filter(Objects::nonNull).forEach(some -> some.remove(at));
+                    });
                 }
             });
         }
         return owned.isEmpty() ? Optional.empty() : Optional.of(new PrintedList(lines, owned, amounts, outcome));
     }
 
-    /** Returns the line with the amount that has most of the element's other numbers, and that no other element has taken. */
-    private Optional<Integer> lineOf(BigDecimal amount, Figures element, BitSet taken) {
+    private Optional<Integer> lineOf(Outcome outcome) {
+        return lineOf(outcome.given().value(), outcome.figures(), linesWith(outcome.given().value()));
+    }
+
+    /** Returns the one among some lines with the amount that has most of the element's other numbers. */
+    private Optional<Integer> lineOf(BigDecimal amount, Figures element, Collection<Integer> candidates) {
         var numbers = element.numbers().stream().map(AmountLine::plain).toList();
-        return linesWith(amount).stream()
-                .filter(at -> !taken.get(at))
+        return candidates.stream()
+                .limit(MAX_CANDIDATES)
                 .max(Comparator.comparing((Integer at) -> !lines.get(at).isSummary())
                         .thenComparing(at -> lines.get(at).amounts().contains(AmountLine.plain(amount)))
                         .thenComparingLong(at -> numbers.stream().filter(lines.get(at).numbers()::contains).count()));
@@ -206,7 +220,7 @@ final class Explanation {
         if (Collections.frequency(operands, AmountLine.plain(outcome.given().value())) > 1 || operands.contains(difference)) {
             return false;
         }
-        int line = lineOf(outcome.given().value(), outcome.figures(), new BitSet()).orElseThrow();
+        int line = lineOf(outcome).orElseThrow();
         if (around(line).stream().anyMatch(one -> one.amounts().contains(difference))) {
             return true;
         }
@@ -220,7 +234,7 @@ final class Explanation {
     /** Whether the document itself shows an element's factors beside a smaller amount, as a receipt does for an offer. */
     boolean showsReducedPrice(RuleCheck check, Outcome outcome) {
         var operands = operands(check, outcome);
-        return outcome.difference().signum() < 0 && lineOf(outcome.given().value(), outcome.figures(), new BitSet())
+        return outcome.difference().signum() < 0 && lineOf(outcome)
                 .filter(line -> operands.stream()
                         .allMatch(number -> around(line).stream().anyMatch(one -> one.numbers().contains(number))))
                 .isPresent();
@@ -231,11 +245,13 @@ final class Explanation {
      * shows that amount as two sums. It shows neither the computed amount nor such a large sum, and the amount without the tax at most afterwards.
      */
     boolean showsIncludedTerms(RuleCheck check, Outcome outcome) {
+        if (check.multiplies() || !check.scope().isEmpty() || !check.rule().all(Sum.class).isEmpty()) {
+            return false;
+        }
         var result = AmountLine.plain(outcome.given().value());
         var computed = AmountLine.plain(outcome.computed().value());
         var places = summariesWith(result);
-        return !check.multiplies() && !check.isRunning() && check.rule().all(Sum.class).isEmpty()
-                && values(check.rule().withResultLast().left().names().limit(1), outcome.figures()).anyMatch(result::equals)
+        return values(check.rule().withResultLast().left().names().limit(1), outcome.figures()).anyMatch(result::equals)
                 && places.size() > 1 && linesWith(computed).isEmpty()
                 && linesWith(outcome.given().value().add(outcome.difference())).stream().allMatch(at -> at >= places.get(1))
                 && lines.stream()

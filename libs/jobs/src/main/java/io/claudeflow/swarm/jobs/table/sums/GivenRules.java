@@ -7,7 +7,6 @@ import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.book.TableRules;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class GivenRules {
     private static final String STATED = "swarm.claudeflow.io/rules";
     private static final String DROPPED = "swarm.claudeflow.io/dropped-rules";
+    private static final String WORKBOOK_STATED = "swarm.claudeflow.io/workbook-rules";
+    private static final String WORKBOOK_FOUND = "swarm.claudeflow.io/workbook-found-rules";
+    private static final String WORKBOOK_DROPPED = "swarm.claudeflow.io/workbook-dropped-rules";
 
     private GivenRules() {}
 
@@ -58,14 +60,28 @@ public final class GivenRules {
     }
 
     public static TableRules of(Map<String, String> annotations) {
-        return new TableRules(annotations.getOrDefault(STATED, "").lines().toList(), List.of(),
-                annotations.getOrDefault(DROPPED, "").lines().toList());
+        return new TableRules(lines(annotations, STATED), List.of(), lines(annotations, DROPPED));
     }
 
+    /** An annotation without a rule is empty, so that a task which goes on loses the rules of an earlier command. */
     public static Map<String, String> annotations(TableRules rules) {
-        var annotations = new HashMap<>(
-                Map.of(STATED, String.join("\n", rules.stated()), DROPPED, String.join("\n", rules.dropped())));
-        annotations.values().removeIf(String::isEmpty);
-        return annotations;
+        return Map.of(STATED, String.join("\n", rules.stated()), DROPPED, String.join("\n", rules.dropped()));
+    }
+
+    /** Returns the rules that the workbook had which last got the task's table. */
+    public static TableRules ofWorkbook(@Nullable KubeObject task) {
+        var annotations = task == null ? Map.<String, String>of() : task.map("metadata.annotations");
+        return new TableRules(lines(annotations, WORKBOOK_STATED), lines(annotations, WORKBOOK_FOUND),
+                lines(annotations, WORKBOOK_DROPPED));
+    }
+
+    /** These annotations are separate from the options, because they must never change the rules of a workbook. */
+    public static Map<String, String> annotationsOfWorkbook(TableRules rules) {
+        return Map.of(WORKBOOK_STATED, String.join("\n", rules.stated()), WORKBOOK_FOUND, String.join("\n", rules.found()),
+                WORKBOOK_DROPPED, String.join("\n", rules.dropped()));
+    }
+
+    private static List<String> lines(Map<String, String> annotations, String key) {
+        return annotations.getOrDefault(key, "").lines().toList();
     }
 }

@@ -8,8 +8,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.jobs.corrections.Answers;
+import io.claudeflow.swarm.jobs.corrections.Correction;
+import io.claudeflow.swarm.jobs.corrections.Edit;
+import io.claudeflow.swarm.jobs.corrections.Revision;
+import io.claudeflow.swarm.jobs.corrections.Tally;
 import io.claudeflow.swarm.jobs.table.answers.AnswerSchema;
 import io.claudeflow.swarm.jobs.table.answers.Explode;
+import io.claudeflow.swarm.jobs.table.answers.SchemaFields;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
@@ -20,6 +25,7 @@ import io.claudeflow.swarm.tables.book.TableRules;
 import io.claudeflow.swarm.tables.table.EarlierWorkbook;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +52,7 @@ class SumMarksTest {
     private final List<String> read = new ArrayList<>();
     private final Map<String, String> texts = new HashMap<>();
     private List<JsonNode> schemas = List.of();
+    private List<Correction> corrections = List.of();
     private EarlierWorkbook earlier = EarlierWorkbook.NONE;
 
     private static JsonNode json(String text) {
@@ -68,7 +75,7 @@ class SumMarksTest {
             read.addAll(contents);
             return contents.stream().collect(Collectors.toMap(one -> one, one -> texts.getOrDefault(one, "")));
         });
-        return SumMarks.add(runs, new SumMarks.Context(schemas, given, earlier, stored, _ -> List.of()), warnings::add);
+        return SumMarks.add(runs, new SumMarks.Context(schemas, given, earlier, stored, _ -> corrections), warnings::add);
     }
 
     private static List<String> marks(List<JsonNode> runs) {
@@ -132,6 +139,26 @@ class SumMarksTest {
                 marks(List.of(run)));
     }
 
+    private List<String> marksAfter(Edit edit, int second) throws InterruptedException {
+        var fields = new SchemaFields(JsonNodeFactory.instance.missingNode());
+        var revision = new Revision(new Revision.Subject("a", "a", json(RIGHT), fields), corrections,
+                Instant.ofEpochSecond(second), new Tally());
+        revision.add(edit);
+        corrections = revision.corrections();
+        var run = run("a", RIGHT);
+        CorrectedRun.apply(run, corrections, fields);
+        var _ = add(List.of(run), STATED);
+        return marks(List.of(run));
+    }
+
+    @Test
+    void aNumberThatIsMistypedAfterAConfirmationIsMarkedUntilTheNextOne() throws InterruptedException {
+        assertEquals(List.of(), marksAfter(new Edit.Confirm(0, ""), 1));
+        assertEquals(List.of("a to check: the rule " + RULE + " gives 300, but total is 3000"),
+                marksAfter(new Edit.Correct(0, "/total", JsonNodeFactory.instance.numberNode(3000)), 2));
+        assertEquals(List.of(), marksAfter(new Edit.Confirm(0, ""), 3));
+    }
+
     /** Does what a command does with the runs of one month. */
     private SumMarks update(TableFile file, TableRules given, JsonNode... all) throws InterruptedException {
         var runs = List.of(all);
@@ -162,6 +189,7 @@ class SumMarksTest {
         assertEquals(List.of("mar to check: net: the rule " + lines + " gives 14.25, but net is 9.50"), marks(List.of(march)));
 
         update(file, new TableRules(List.of(), List.of(), List.of(lines)), run("feb", january));
+        assertEquals(List.of("jan", "feb", "mar"), earlier.contents());
         assertEquals(3, earlier.answers().getLast().answer().path("lines").size());
         assertEquals(TableRules.NONE, update(file, TableRules.NONE, run("mar", wrong)).applied());
     }

@@ -15,6 +15,8 @@ import io.claudeflow.swarm.jobs.table.answers.SchemaFields;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
 import io.claudeflow.swarm.tables.book.EarlierAnswer;
+import io.claudeflow.swarm.tables.book.TableRules;
+import io.claudeflow.swarm.tables.table.EarlierWorkbook;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +35,7 @@ class TableRowMarksTest {
 
     private final List<JsonNode> runs = new ArrayList<>();
     private final List<EarlierAnswer> earlier = new ArrayList<>();
+    private final List<String> order = new ArrayList<>();
     private final Map<String, JsonNode> schemas = new HashMap<>();
     private final Map<String, List<Correction>> corrections = new HashMap<>();
 
@@ -69,7 +72,8 @@ class TableRowMarksTest {
     private List<String> marks() {
         var stored = new StoredRuns();
         stored.addAll(runs);
-        SimilarRowMarks.add(stored, schemas, earlier, content -> corrections.getOrDefault(content, List.of()));
+        SimilarRowMarks.add(stored, schemas, new EarlierWorkbook(List.of(), earlier, TableRules.NONE, order),
+                content -> corrections.getOrDefault(content, List.of()));
         EmptyCellMarks.add(stored, schemas, earlier);
         return stored.stream()
                 .filter(run -> run.at("/sources/status").asText().equals("toCheck"))
@@ -217,5 +221,26 @@ class TableRowMarksTest {
                 .collect(Collectors.joining(",", "{'lines': [", "]}")));
 
         assertEquals(List.of("a.pdf to check: lines[40].debit" + EMPTY), marks());
+    }
+
+    @Test
+    void theOriginalStaysWithoutAMarkInARunThatLacksItsCopy() {
+        order.addAll(List.of("a.pdf", "b.jpg"));
+        earlier.add(new EarlierAnswer("b.jpg", "b.jpg", json(BILL)));
+        add("a.pdf", BILL);
+
+        assertEquals(List.of(), marks());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/0/price, 0", "/0/count, 1"})
+    void aSharedAmountIsNoLongerInDoubtOnceTheOtherFieldIsCorrected(String corrected, int expected) {
+        var run = add("a.pdf", "[{'count': 2, 'price': 20, 'amount': 20}]");
+        RunMarks.change(run, sources -> RunMarks.addDoubt(sources.withObjectProperty("values").withObjectProperty("/0/amount"),
+                "its row (line 2) has it only once, and [0].price has it too"));
+
+        edit(run, new Edit.Correct(0, corrected, json("[10]").path(0)));
+
+        assertEquals(expected, marks().size());
     }
 }

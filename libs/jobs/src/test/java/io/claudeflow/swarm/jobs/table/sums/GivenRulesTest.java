@@ -1,10 +1,14 @@
 package io.claudeflow.swarm.jobs.table.sums;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.jobs.table.answers.AnswerSchema;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.book.TableRules;
+import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,5 +74,27 @@ class GivenRulesTest {
                 assertThrows(SwarmException.class,
                         () -> GivenRules.checked(List.of("net + sum = total"), List.of("total = sum + net"), SCHEMA))
                         .getMessage());
+    }
+
+    @Test
+    void aCommandWithoutARuleTakesItFromTheTaskThatGoesOn() {
+        var annotations = new HashMap<>(GivenRules.annotations(stated("net + sum = total", SCHEMA)));
+
+        annotations.putAll(GivenRules.annotations(TableRules.NONE));
+
+        assertEquals(TableRules.NONE, GivenRules.of(annotations));
+    }
+
+    @Test
+    void aTaskKeepsTheRulesOfItsWorkbookApartFromItsOptions() {
+        var rules = new TableRules(List.of("net + sum = total"), List.of("sum(fees) = net"), List.of("net = sum"));
+        var task = JsonNodeFactory.instance.objectNode();
+
+        Tasks.addAnnotations(task, GivenRules.annotations(TableRules.NONE));
+        assertTrue(task.isEmpty());
+        Tasks.addAnnotations(task, GivenRules.annotationsOfWorkbook(rules));
+
+        assertEquals(rules, GivenRules.ofWorkbook(new KubeObject(task)));
+        assertEquals(TableRules.NONE, GivenRules.of(new KubeObject(task)));
     }
 }

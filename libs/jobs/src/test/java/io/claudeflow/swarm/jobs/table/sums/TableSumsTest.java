@@ -248,6 +248,14 @@ class TableSumsTest {
     }
 
     @Test
+    void eachOfTenThousandEqualElementsGetsItsOwnLine() {
+        var text = "Tea  9.99\n".repeat(10_000) + "Subtotal  99900.00\nFreight  4.90\nNet total  99904.90";
+
+        assertEquals(0, breaches(LINES, invoice("99904.9", "0", "0", "9.99 ".repeat(10_000).strip()), text).size());
+        assertEquals(1, breaches(LINES, invoice("99904.9", "0", "0", "9.99 ".repeat(9_999).strip()), text).size());
+    }
+
+    @Test
     void theRoundingOfAReceiptExplainsADifferenceButItsTaxDoesNot() {
         var receipt = "Tea  2,13\nCake  6,34\nTotal  8,45\nRounding  -0,02\nVAT 7 %  0,55\nNet  7,92\n";
         var answer = "{'total': %s, 'lines': [{'amount': 2.13}, {'amount': 6.34}]}";
