@@ -56,6 +56,20 @@ def end_of(log: Path) -> str:
     return f"The end of {log}:\n" + "\n".join(f"    {line}" for line in lines)
 
 
+def resident(pids: Sequence[str]) -> int:
+    """The resident bytes of these processes and of all processes below them. It needs Linux."""
+    sizes: dict[str, int] = {}
+    left = list(pids)
+    while left:
+        process = Path("/proc", left.pop())
+        with suppress(FileNotFoundError, ProcessLookupError):
+            sizes[process.name] = int((process / "statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
+        for children in process.glob("task/*/children"):
+            with suppress(FileNotFoundError, ProcessLookupError):
+                left += children.read_text().split()
+    return sum(sizes.values())
+
+
 @dataclass(frozen=True)
 class LocalSwarm:
     program: str
@@ -67,18 +81,12 @@ class LocalSwarm:
     def output(self, *arguments: str | Path) -> bytes:
         return output(self.command(*arguments), self.data)
 
+    def pids(self) -> list[str]:
+        return re.findall(r"^pid=(\d+)", (self.data / "run.properties").read_text(), re.MULTILINE)
+
     def memory(self) -> int:
-        """The resident bytes of the swarm's JVM and of all processes below it, such as Redis. It needs Linux."""
-        pids = re.findall(r"^pid=(\d+)", (self.data / "run.properties").read_text(), re.MULTILINE)
-        total = 0
-        while pids:
-            process = Path("/proc", pids.pop())
-            with suppress(FileNotFoundError, ProcessLookupError):
-                total += int((process / "statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
-            for children in process.glob("task/*/children"):
-                with suppress(FileNotFoundError, ProcessLookupError):
-                    pids += children.read_text().split()
-        return total
+        """The resident bytes of the swarm's JVM and of all processes below it, such as Redis."""
+        return resident(self.pids())
 
     @contextmanager
     def running(self, manifest: Path = CHECKOUT / "examples" / "small-cluster.yaml") -> Iterator["LocalSwarm"]:
