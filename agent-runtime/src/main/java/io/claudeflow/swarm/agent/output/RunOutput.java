@@ -9,6 +9,7 @@ import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.agent.v1.CheckFindings;
 import io.claudeflow.swarm.mesh.agent.v1.Output;
 import io.claudeflow.swarm.mesh.agent.v1.Piece;
+import io.claudeflow.swarm.mesh.agent.v1.Sources;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import io.claudeflow.swarm.mesh.hivemind.ItemSources;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
@@ -254,6 +255,16 @@ public final class RunOutput {
 
     public synchronized void logTail(String lines) {
         output.setLogTail(lines);
+    }
+
+    /** What is kept for reuse with a result whose lookup has not ended. */
+    public synchronized Output earlyReport(String resultFlaw, ItemSources doubts) {
+        return Output.newBuilder()
+                .setReuseKey(output.getReuseKey())
+                .addAllWarnings(output.getWarningsList())
+                .setResultFlaw(resultFlaw)
+                .setSources(Sources.newBuilder().setJson(doubts.within(ItemSources.MAX_LEDGER_BYTES).json()))
+                .build();
     }
 
     public synchronized Output report(String resultFlaw) {

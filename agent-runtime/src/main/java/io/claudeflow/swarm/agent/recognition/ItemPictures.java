@@ -14,6 +14,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Reads the pictures of one item on threads of their own, so that the step can call its model meanwhile. One thread may call it. */
 public final class ItemPictures implements AutoCloseable {
@@ -24,7 +25,6 @@ public final class ItemPictures implements AutoCloseable {
     private final Step step;
     /** By the index of the picture's passage. */
     private final Map<Integer, Future<PictureText>> texts = new HashMap<>();
-    private boolean hasWaited;
     private volatile boolean closed;
 
     /** The step that the item belongs to. */
@@ -88,14 +88,14 @@ public final class ItemPictures implements AutoCloseable {
 
     private void await(List<Future<PictureText>> open) {
         var ended = new CountDownLatch(open.size());
+        var hasWaited = new AtomicBoolean();
         open.forEach(text -> text.onComplete(_ -> ended.countDown()));
         try (var wait = reader.output().waits().on(WaitMessage.NEURAL_SERVICE)) {
             Polling.until(this::wanted, millis -> {
                 if (ended.await(millis, TimeUnit.MILLISECONDS)) {
                     return true;
                 }
-                if (!hasWaited) {
-                    hasWaited = true;
+                if (!hasWaited.getAndSet(true)) {
                     step.waits();
                 }
                 wait.show(reader.services().queue().reasonToWait(reader.taskUid()));

@@ -8,6 +8,7 @@ import io.claudeflow.swarm.agent.executor.LlmStep;
 import io.claudeflow.swarm.agent.executor.StepInputs;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
+import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.agent.script.LastActivity;
 import io.claudeflow.swarm.agent.script.ScriptApiAccess;
 import io.claudeflow.swarm.agent.script.ScriptCalls;
@@ -97,6 +98,17 @@ final class Frames {
     static AgentFrame reject(Step step, String reason, boolean draining) {
         return AgentFrame.newBuilder()
                 .setReject(Reject.newBuilder().setStep(step).setReason(reason).setDraining(draining))
+                .build();
+    }
+
+    static AgentFrame earlyResult(Step step, InlineResult result, Output output) {
+        return AgentFrame.newBuilder()
+                .setEarlyResult(StepResult.newBuilder()
+                        .setStep(step)
+                        .setOutcome(Outcome.SUCCEEDED)
+                        .setValue(result.value())
+                        .setTruncated(result.truncated())
+                        .setOutput(output))
                 .build();
     }
 

@@ -4,7 +4,9 @@ import io.claudeflow.swarm.agent.executor.StepListener;
 import io.claudeflow.swarm.agent.executor.StepLog;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.output.RunOutput;
+import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
+import io.claudeflow.swarm.mesh.agent.v1.Output;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -64,6 +66,11 @@ final class StepReports implements StepListener {
     @Override
     public RunOutput output() {
         return output;
+    }
+
+    @Override
+    public void keepEarly(InlineResult result, Output reported) {
+        context.runOnContext(_ -> out.accept(Frames.earlyResult(step, result, reported)));
     }
 
     /** Stores the log before the result is reported, so that whoever sees the result can read it. */

@@ -227,11 +227,10 @@ abstract class PhotoScenarios {
         terminal.ok("namespace=files; extract").says("spec.neural.textRecognition", "1 of 1 row is not checked");
     }
 
-    @Tag("thorough")
-    @Test
-    void ctrlCWritesTheAnswersAndTheNextRunChecksThemWithoutACall() throws IOException {
-        drawPhotos("Spruce Cycles", 3);
-        answered("1.jpg", "Spruce Cycles 101", "92.35");
+    /** Interrupts a job of three photos, one of which has a wrong answer, while all answers wait for the service. */
+    private void interruptPhotos(String seller) throws IOException {
+        drawPhotos(seller, 3);
+        answered("1.jpg", seller + " 101", "92.35");
         try {
             // The function swarm would run in a subshell, which would get the signal instead of the command.
             terminal.ok("""
@@ -243,11 +242,27 @@ abstract class PhotoScenarios {
                     kill $!; wait $! || true; cat log table.csv
                     k wait --for=jsonpath='{.status.phase}'=Suspended swarmtask/$(sed -n 's/^task: //p' log) --timeout=2m
                     """)
-                    .says("is suspended", "The table with 3 rows", "in/0.jpg,Completed,Spruce Cycles 100,51.35,,not checked",
-                            "in/1.jpg,Completed,Spruce Cycles 101,92.35,,not checked");
+                    .says("is suspended", "The table with 3 rows", "in/0.jpg,Completed," + seller + " 100,51.35,,not checked",
+                            "in/1.jpg,Completed," + seller + " 101,92.35,,not checked");
         } finally {
             terminal.ok("run_service_on cpu; await_service");
         }
+    }
+
+    @Tag("thorough")
+    @Test
+    void afterCtrlCAJobWithOneMorePhotoPaysOnlyForThatPhoto() throws IOException {
+        interruptPhotos("Beech Optics");
+        receipt("Elm Bakery", "12.45").writePhoto(answered("new.jpg", "Elm Bakery", "12.45"), 0);
+
+        terminal.ok("extract").says("1 of 4 rows is to check: in/1.jpg").doesNotSay("not checked");
+        assertEquals(4, provider.served.size());
+    }
+
+    @Tag("thorough")
+    @Test
+    void ctrlCWritesTheAnswersAndTheNextRunChecksThemWithoutACall() throws IOException {
+        interruptPhotos("Spruce Cycles");
 
         terminal.ok("extract --output table.csv; cat table.csv")
                 .says("goes on from where it was interrupted", "1 of 3 rows is to check: in/1.jpg")

@@ -110,7 +110,7 @@ final class LlmRun implements StepRun {
 
     private StepOutcome run() {
         var key = step.calls().gateway().step();
-        var waiting = new WaitingAnswer(agent, key, parts.results());
+        var waiting = new WaitingAnswer(agent, key, parts.results(), listener);
         try (files;
                 var documents = new DocumentReader(files::wanted, listener.output()::warn);
                 var pictures = new ItemPictures(new PictureReader(parts.recognition(), key.taskUid(),
@@ -121,6 +121,8 @@ final class LlmRun implements StepRun {
             files.items().readBy(documents);
             var reused = Reuse.outcome(request);
             if (reused.isPresent()) {
+                // The kept answer may be that of an earlier attempt, whose conversation is not archived yet.
+                checkpoint = resumed().orElse(null);
                 waiting.set(request.mask().on(reused.get().value()));
                 sources.lookUp(reused.get().value(), step.work().getAnswer(),
                         lists.ofKept(reused.get().value(), files.items().keptDoubts())
@@ -131,7 +133,10 @@ final class LlmRun implements StepRun {
             var end = converse(sources, lists);
             // The combined verdict of a review in pieces has more fields than the model's schema.
             if (end instanceof ConversationLoop.Answered(var text) && !isReview()) {
-                waiting.set(request.mask().on(text));
+                waiting.set(request.mask().on(answer(text)));
+                if (files.items().reuses() && !lacksSecret(text)) {
+                    waiting.keepWith(lists.doubts());
+                }
                 sources.lookUp(text, step.work().getAnswer(), lists.doubts().and(brokenValues(text)));
             }
             return switch (end) {
@@ -171,6 +176,11 @@ final class LlmRun implements StepRun {
         }
     }
 
+    /** Whether the answer has a mask in the place of a secret. Such an answer is never kept for reuse. */
+    private boolean lacksSecret(String text) {
+        return !request.mask().on(text).equals(text) || sawMasked && text.contains(SecretMask.STARS);
+    }
+
     private boolean isReview() {
         return files.step().startsWith(StepKey.REVIEW);
     }
@@ -185,12 +195,16 @@ final class LlmRun implements StepRun {
                 : DroppedEdits.note(request.mask().on(String.join(", ", files.droppedEdits()))) + text;
     }
 
-    private ConversationLoop.End converse(StepSources sources, StepLists lists) throws IOException {
-        var resumed = request.inputs()
+    private Optional<String> resumed() throws IOException {
+        return request.inputs()
                 .checkpoint()
                 .restore()
                 .map(data -> new String(data.bytes(), StandardCharsets.UTF_8))
                 .filter(json -> !json.isEmpty());
+    }
+
+    private ConversationLoop.End converse(StepSources sources, StepLists lists) throws IOException {
+        var resumed = resumed();
         var work = PromptFiles.withTools(step.work(), files);
         var store = new DurableStore(parts.vertx(), agent, step, parts.results(), listener.output());
         return new PictureFallback(sources, store,

@@ -86,6 +86,11 @@ public final class StepReportHandler {
             case RESULT -> {
                 var _ = reusable.keep(agent, frame.getResult()).onSuccess(report -> result(agent, report, now));
             }
+            case EARLY_RESULT -> {
+                if (frames.current(frame.getEarlyResult().getStep())) {
+                    var _ = reusable.keep(agent, frame.getEarlyResult());
+                }
+            }
             case REJECT -> reject(session, agent, frame.getReject(), now);
             case HAND_BACK -> handBack(session, agent, frame.getHandBack(), now);
             case SUBMIT_TASK -> {
