@@ -39,9 +39,15 @@ record PictureFallback(StepSources sources, ConversationStore store, Prompter pr
         if (resumed.isPresent() && sources.hasScans() && new Conversation(store, resumed.get()).all(Entry.Prompt.class)
                 .anyMatch(StepPrompt::hasRecognizedText)) {
             var text = sources.recognizedText();
-            return text.isPresent()
-                    ? onText(text.get(), resumed, converser)
-                    : converser.converse(prompt, withoutPrompt(resumed));
+            if (text.isPresent()) {
+                return onText(text.get(), resumed, converser);
+            }
+            if (!new Conversation(store, resumed.get()).hasReply()) {
+                return converser.converse(prompt, withoutPrompt(resumed));
+            }
+            // The stored conversation has the recognised text, and a reply that is paid for.
+            sources.output().warn(KeptWarnings.GOT_RECOGNIZED_TEXT);
+            return converser.converse(prompt, resumed);
         }
         if (!prompt.hasPictures() || !sources.recognition().hasService() || !sources.hasScans()) {
             return converser.converse(prompt, resumed);
