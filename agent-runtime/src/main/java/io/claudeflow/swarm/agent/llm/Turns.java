@@ -111,7 +111,10 @@ final class Turns {
                 && AttachmentRefusals.mayBeRefusal(answer)) {
             if (!attachment.optional()) {
                 var reason = AttachmentRefusals.explain(answer, attachment);
-                throw attachment.isPdf() ? new NoAnswerException(reason) : NoAnswerException.ofRefusedPictures(reason);
+                // A model that has replied takes pictures.
+                throw attachment.isPdf() || conversation.hasReply()
+                        ? new NoAnswerException(reason)
+                        : NoAnswerException.ofRefusedPictures(reason);
             }
             picturesRefused = true;
             next(tools, schema);

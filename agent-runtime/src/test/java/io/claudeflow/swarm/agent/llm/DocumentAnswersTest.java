@@ -1,17 +1,20 @@
 package io.claudeflow.swarm.agent.llm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.documents.DocumentMemory;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +41,18 @@ class DocumentAnswersTest {
                 world.requests.stream().map(request -> request.toString().contains("placeholder")).toList());
         assertTrue(String.valueOf(assertThrows(NoAnswerException.class, withoutSight(status, false)::run).getMessage())
                 .contains("page 2"));
+    }
+
+    @Test
+    void aRefusalAfterAReplyDoesNotMeanThatTheModelTakesNoPictures() {
+        assertTrue(assertThrows(NoAnswerException.class, withoutSight(400, false)::run).picturesRefused());
+        var world = new World(">read a", "Done.");
+        world.attachment = withoutSight(400, false).attachment;
+        world.turns = 1;
+        assertThrows(SwarmException.class, world::run);
+        world.turns = 40;
+        world.first(400, "{'error':{'message':'the request is invalid'}}");
+        assertFalse(assertThrows(NoAnswerException.class, world::run).picturesRefused());
     }
 
     @ParameterizedTest
