@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Gets the text of one picture of a step, from the shared memory or else from the neural service. Any thread; blocks.
  *
  * @param keeps whether a new recognition is kept, as the step's result is
+ * @param fresh whether the picture is read again although a recognition is kept
  */
-public record PictureReader(Services services, String taskUid, boolean keeps, RunOutput output) {
+public record PictureReader(Services services, String taskUid, boolean keeps, boolean fresh, RunOutput output) {
     static final PictureText STOPPED = new PictureText.Unread("the item's timeout has passed before its text was recognised", true);
 
     /** Raise the number when pictures are rendered or read in another way, so that they are read again. */
@@ -52,7 +53,7 @@ public record PictureReader(Services services, String taskUid, boolean keeps, Ru
             var memory = new ArchiveClient(services.memory(), wanted, output);
             var path = StoredRecognition.PATH + "/" + AttemptLog.owner(taskUid) + "/"
                     + Sha256.hex(VERSION + " " + picture.identity());
-            var kept = find(memory, path);
+            var kept = fresh ? Optional.<Recognition>empty() : find(memory, path);
             if (kept.isPresent()) {
                 return text(kept.get());
             }

@@ -103,6 +103,11 @@ public final class ItemRun {
         return isItem() && settings.reuse() != null;
     }
 
+    /** Whether a retry wants a new result, even if one is kept. */
+    public boolean isFresh() {
+        return assign.getFresh();
+    }
+
     /** Null: the step has no item. */
     public @Nullable StepItem item() throws IOException {
         if (item == null && assign.containsEnvironment(AgentVariables.ITEM)) {

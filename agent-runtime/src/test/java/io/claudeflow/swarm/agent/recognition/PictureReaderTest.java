@@ -43,6 +43,7 @@ class PictureReaderTest {
     private final Map<String, String> kept = new HashMap<>();
     private String golden = "";
     private boolean full;
+    private boolean fresh;
     private int requests;
 
     private final ArtifactStore memory = (path, content, _) -> {
@@ -67,7 +68,7 @@ class PictureReaderTest {
 
     private PictureReader reader(TextRecognizer neural, boolean keeps) {
         return new PictureReader(new PictureReader.Services(neural, new RecognitionQueue(1, () -> 0, () -> {}), memory),
-                "task", keeps, output);
+                "task", keeps, fresh, output);
     }
 
     private PictureText read(String name, String recognition, boolean keeps) throws IOException {
@@ -82,6 +83,13 @@ class PictureReaderTest {
         assertEquals(List.of(TOTAL, TOTAL), List.of(read("a.png", golden, true), read("b.png", golden, true)));
         assertEquals(1, requests);
         assertEquals(Map.of(KEY, golden), kept);
+    }
+
+    @Test
+    void aFreshStepReadsThePictureAgain() throws IOException {
+        assertEquals(TOTAL, read("a.png", golden, true));
+        fresh = true;
+        assertEquals(new PictureText.Read("Sum  34,73"), read("a.png", golden.replace("Total", "Sum"), true));
     }
 
     @Test

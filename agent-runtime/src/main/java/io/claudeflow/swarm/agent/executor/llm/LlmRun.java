@@ -114,7 +114,7 @@ final class LlmRun implements StepRun {
         try (files;
                 var documents = new DocumentReader(files::wanted, listener.output()::warn);
                 var pictures = new ItemPictures(new PictureReader(parts.recognition(), key.taskUid(),
-                        files.items().reuses(), listener.output()), waiting)) {
+                        files.items().reuses(), files.items().isFresh(), listener.output()), waiting)) {
             var sources = new StepSources(files, documents, Boolean.TRUE.equals(parts.model().takesPdf()), pictures,
                     listener.output());
             var lists = new StepLists(step.work(), sources);
