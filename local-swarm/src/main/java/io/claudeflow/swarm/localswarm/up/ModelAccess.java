@@ -11,14 +11,19 @@ import java.util.Map;
 
 /** Selects the variables of the user's shell that say where models come from: a folder, a mirror of the hub, or a proxy. */
 final class ModelAccess {
-    private static final List<String> HUB = List.of("HF_ENDPOINT", "HF_TOKEN");
+    private static final String ENDPOINT = "HF_ENDPOINT";
+    private static final List<String> HUB = List.of(ENDPOINT, "HF_TOKEN");
 
     private ModelAccess() {}
 
     /** The variables for the neural service of a local swarm. */
     static Map<String, String> of(Caller caller) {
         var variables = new HashMap<String, String>();
-        HUB.forEach(name -> variables.put(name, caller.variables().getOrDefault(name, "")));
+        var hub = caller.variables().getOrDefault(ENDPOINT, "");
+        // The service would refuse to start with a malformed address. The token goes with it, because it may be that of the mirror.
+        if (hub.isEmpty() || NeuralVariables.isHub(hub)) {
+            HUB.forEach(name -> variables.put(name, caller.variables().getOrDefault(name, "")));
+        }
         variables.put(NeuralVariables.RECOGNITION_MODELS, folder(caller));
         var proxy = eitherCase(caller, Outbound.HTTPS_PROXY);
         // The service would refuse to start with a proxy of another kind, such as SOCKS.

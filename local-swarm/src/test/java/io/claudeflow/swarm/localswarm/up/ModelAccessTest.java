@@ -24,6 +24,13 @@ class ModelAccessTest {
     }
 
     @Test
+    void aMalformedMirrorIsLeftOutWithItsToken() {
+        assertEquals(Map.of(), passedOn(Map.of("HF_ENDPOINT", "mirror.example", "HF_TOKEN", "secret")));
+        assertEquals(Map.of(), passedOn(Map.of("HF_ENDPOINT", "https://[mirror")));
+        assertEquals(Map.of("HF_TOKEN", "secret"), passedOn(Map.of("HF_TOKEN", "secret")));
+    }
+
+    @Test
     void aProxyThatWouldKeepTheServiceFromStartingIsLeftOut() {
         assertEquals(Map.of(), passedOn(Map.of("HTTPS_PROXY", "socks5://proxy.example:1080")));
     }

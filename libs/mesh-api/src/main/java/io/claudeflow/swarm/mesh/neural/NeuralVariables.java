@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.mesh.neural;
 
+import java.net.URI;
+
 /** The environment variables of the neural service. */
 public final class NeuralVariables {
     public static final String PREFIX = "NEURAL_";
@@ -16,4 +18,13 @@ public final class NeuralVariables {
     public static final String RECOGNITION_MODELS = "SWARM_RECOGNITION_MODELS";
 
     private NeuralVariables() {}
+
+    /** Whether the text is an address that the service accepts as {@code HF_ENDPOINT}. */
+    public static boolean isHub(String url) {
+        try {
+            return url.matches("https?://\\S+") && URI.create(url).getHost() != null;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
 }

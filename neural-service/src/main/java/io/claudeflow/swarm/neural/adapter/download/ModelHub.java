@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.neural.adapter.download;
 
 import io.claudeflow.swarm.kit.config.Settings;
+import io.claudeflow.swarm.mesh.neural.NeuralVariables;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
@@ -23,7 +24,7 @@ public final class ModelHub {
 
     public static ModelHub from(Settings settings) {
         return new ModelHub(settings.optional("HF_ENDPOINT", PUBLIC, url -> {
-            if (!url.matches("https?://\\S+") || URI.create(url).getHost() == null) {
+            if (!NeuralVariables.isHub(url)) {
                 throw new IllegalArgumentException("it has to be a URL such as " + PUBLIC);
             }
             return url.replaceFirst("/+$", "");
