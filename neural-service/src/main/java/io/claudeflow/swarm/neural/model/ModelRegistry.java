@@ -37,6 +37,8 @@ public final class ModelRegistry {
     private static final int IMPORT_WAIT_SECONDS = 5;
     private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(10);
+    /** A job asks for these models with each picture, so their failures soon add up, and its user runs it again right after a repair. */
+    private static final Duration MAX_RETRY_DELAY_OF_RECOGNITION = Duration.ofSeconds(30);
 
     private final StoredVersions versions;
     private final BuiltInModels builtIns;
@@ -291,8 +293,12 @@ public final class ModelRegistry {
             }
             failures.remove(model);
         } catch (RuntimeException e) {
+            var longest = switch (ModelType.of(model.type())) {
+                case TEXT_DETECTION, TEXT_RECOGNITION -> MAX_RETRY_DELAY_OF_RECOGNITION;
+                default -> MAX_RETRY_DELAY;
+            };
             failures.put(model, new Failure(String.valueOf(e.getMessage()), failureCount + 1,
-                    clock.instant().plus(Backoff.delay(FIRST_RETRY_DELAY, MAX_RETRY_DELAY, failureCount))));
+                    clock.instant().plus(Backoff.delay(FIRST_RETRY_DELAY, longest, failureCount))));
         } finally {
             synchronized (this) {
                 imports.keySet().remove(model.name());
