@@ -11,14 +11,17 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Stores the texts of items. Tasks own them as they own {@link Results}, so a text goes with its last task, and earlier when room is
  * needed. A script has the token of its agent, so the first text for a content is never replaced, and no agent may read it. Only
- * a blank text gives way, because that is the text of a picture that was not recognised.
+ * a text that seems to lack a picture gives way, and only to a text that has all of its pages.
  */
 public final class ItemTexts {
     private static final Labels LABELS = new Labels("item-text", List.of(), TaskEntries.NO_AGENT, 0, true, false);
+    /** A page with more characters is no mere stamp on a scan. */
+    private static final int MAX_STAMP_CHARS = 200;
 
     private final TaskEntries entries;
     private final Results results;
@@ -55,7 +58,21 @@ public final class ItemTexts {
 
     private static boolean givesWay(Entry entry, byte[] text) {
         return Arrays.equals(entry.value().bytes(), text)
-                || new String(entry.value().bytes(), StandardCharsets.UTF_8).isBlank();
+                || completes(new String(text, StandardCharsets.UTF_8),
+                        new String(entry.value().bytes(), StandardCharsets.UTF_8));
+    }
+
+    /** Whether a text adds pages to a stored one that has a blank page, or nothing but stamps. A form feed separates pages. */
+    static boolean completes(String text, String stored) {
+        var before = pages(stored);
+        boolean lacksPicture = before.contains("") || before.stream().allMatch(page -> page.length() <= MAX_STAMP_CHARS);
+        var written = before.stream().filter(page -> !page.isEmpty()).toList();
+        var after = pages(text).stream().filter(page -> !page.isEmpty()).toList();
+        return lacksPicture && after.size() > written.size() && Set.copyOf(after).containsAll(written);
+    }
+
+    private static List<String> pages(String text) {
+        return Arrays.stream(text.split("\f", -1)).map(String::strip).toList();
     }
 
     /** Deletes the oldest texts until so many bytes are freed, or none is left. Completes with the freed bytes. */

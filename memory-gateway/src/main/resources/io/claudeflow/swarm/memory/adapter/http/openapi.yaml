@@ -469,7 +469,7 @@ paths:
     put:
       operationId: writeText
       summary: Stores the text of an item, up to 32 KiB, so that corrections can learn from it. Agents call this.
-      description: An existing text is not replaced, unless it is blank. It is deleted with its last task, and people read it in the namespace swarm.texts.
+      description: An existing text is replaced only by one that adds pages to it, and only if it has a blank page or only very short pages. It is deleted with its last task, and people read it in the namespace swarm.texts.
       requestBody: {content: {text/plain: {}}}
       responses:
         '204': {description: The item has a text.}
