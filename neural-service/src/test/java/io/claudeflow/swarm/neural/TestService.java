@@ -98,7 +98,8 @@ final class TestService implements AutoCloseable {
         all.putAll(Map.of(MeshVariables.CLUSTER, "demo",
                 MeshVariables.CLUSTER_UID, UID, MeshVariables.POD_IP, host,
                 MeshVariables.POD_NAME, "demo-neural-" + ordinal, NeuralVariables.SYNC_INTERVAL, "500ms",
-                NeuralVariables.DATA, "/", NeuralVariables.TRAINING, "true", NeuralVariables.ACCELERATION, "wasm-simd"));
+                NeuralVariables.DATA, "/", NeuralVariables.TRAINING, "true", NeuralVariables.ACCELERATION,
+                "wasm-simd"));
         service = new NeuralVerticle(new Environment(all, folder));
         if (ordinal == 0) {
             bus.serve(HivemindChannels.replica(0), (request, _) -> Future.succeededFuture(hivemind(request.command())))

@@ -72,7 +72,10 @@ public final class RowRequest {
         }
         return suspected(answer, schema, passages).stream()
                 .map(rows -> new MissingRows(rows.list(),
-                        rows.lines().stream().filter(line -> scans.contains(Map.entry(line.file(), line.page()))).toList()))
+                        rows.lines()
+                                .stream()
+                                .filter(line -> scans.contains(Map.entry(line.file(), line.page())))
+                                .toList()))
                 .filter(rows -> !rows.lines().isEmpty())
                 .map(MissingRows::doubt)
                 .toList();

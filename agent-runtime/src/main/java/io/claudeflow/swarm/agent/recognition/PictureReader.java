@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param fresh whether the picture is read again although a recognition is kept
  */
 public record PictureReader(Services services, String taskUid, boolean keeps, boolean fresh, RunOutput output) {
-    static final PictureText STOPPED = new PictureText.Unread("the item's timeout has passed before its text was recognised", true);
+    static final PictureText STOPPED = new PictureText.Unread(
+            "the item's timeout has passed before its text was recognised", true);
 
     /** Raise the number when pictures are rendered or read in another way, so that they are read again. */
     private static final String VERSION = "1 " + RecognitionApi.DETECTION_MODEL + " "

@@ -68,7 +68,8 @@ class InvoiceDataTest {
         try (var pdf = Loader.loadPDF(PAGE)) {
             var file = new PDComplexFileSpecification();
             file.setFile("factur-x.xml");
-            file.setEmbeddedFile(new PDEmbeddedFile(pdf, new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8))));
+            file.setEmbeddedFile(
+                    new PDEmbeddedFile(pdf, new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8))));
             var files = new PDEmbeddedFilesNameTreeNode();
             files.setNames(Map.of("factur-x.xml", file));
             var names = new PDDocumentNameDictionary(pdf.getDocumentCatalog());
@@ -99,7 +100,8 @@ class InvoiceDataTest {
     void aModelGetsALineItemThatThePagesDoNotShow() throws IOException {
         var text = reader.read("a.pdf", invoice(CII.replace("1250.00", "1350.00")), AS_TEXT).text();
 
-        assertTrue(text.endsWith("LineItem\n Name: Bolts\n BilledQuantity (H87): 50\n LineTotalAmount: 1350.00\n"), text);
+        assertTrue(text.endsWith("LineItem\n Name: Bolts\n BilledQuantity (H87): 50\n LineTotalAmount: 1350.00\n"),
+                text);
     }
 
     @Test
@@ -123,7 +125,8 @@ class InvoiceDataTest {
 
         assertEquals(List.of(), lookUp(OF_THE_PAGE, CII).missing());
         assertEquals(Map.of("/total", reason + "1587.50"), lookUp(OF_THE_PAGE, CII.replace("1487", "1587")).doubts());
-        assertEquals(Map.of("/date", reason + "2024-03-05"), lookUp(OF_THE_PAGE, CII.replace("0304<", "0305<")).doubts());
+        assertEquals(Map.of("/date", reason + "2024-03-05"),
+                lookUp(OF_THE_PAGE, CII.replace("0304<", "0305<")).doubts());
         assertEquals(List.of("/iban"), lookUp(OF_THE_PAGE, CII.replace("DE89", "DE77")).missing());
         assertEquals(List.of("/lines/0/amount"), lookUp(OF_THE_PAGE, CII.replace("1250", "1350")).missing());
         assertEquals(List.of(), lookUp(OF_THE_PAGE.replace("1487", "1587"), CII.replace("1487", "1587")).missing());

@@ -43,6 +43,7 @@ final class ModelAccess {
     }
 
     private static String eitherCase(Caller caller, String name) {
-        return caller.variables().getOrDefault(name, caller.variables().getOrDefault(name.toLowerCase(Locale.ROOT), ""));
+        return caller.variables()
+                .getOrDefault(name, caller.variables().getOrDefault(name.toLowerCase(Locale.ROOT), ""));
     }
 }

@@ -65,7 +65,8 @@ public final class ItemTexts {
     /** Whether a text adds pages to a stored one that has a blank page, or nothing but stamps. A form feed separates pages. */
     static boolean completes(String text, String stored) {
         var before = pages(stored);
-        boolean lacksPicture = before.contains("") || before.stream().allMatch(page -> page.length() <= MAX_STAMP_CHARS);
+        boolean lacksPicture = before.contains("")
+                || before.stream().allMatch(page -> page.length() <= MAX_STAMP_CHARS);
         var written = before.stream().filter(page -> !page.isEmpty()).toList();
         var after = pages(text).stream().filter(page -> !page.isEmpty()).toList();
         return lacksPicture && after.size() > written.size() && Set.copyOf(after).containsAll(written);

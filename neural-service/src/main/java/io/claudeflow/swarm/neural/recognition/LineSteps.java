@@ -28,7 +28,7 @@ final class LineSteps {
 
     /** Throws InferenceFailed unless the output has that many steps and classes. */
     static List<Step> of(Tensor output, int count, int classes) {
-        var expected = new long[] {1, count, classes};
+        var expected = new long[]{1, count, classes};
         if (!Arrays.equals(output.shape(), expected)) {
             throw new SwarmException(NeuralCodes.INFERENCE_FAILED, "the model that recognises text gave the shape "
                     + Arrays.toString(output.shape()) + " instead of " + Arrays.toString(expected));

@@ -70,7 +70,10 @@ final class PageReader {
     }
 
     private Reading readEitherWay(Box box) {
-        return Stream.of(box, box.flipped()).map(this::read).max(Comparator.comparing(Reading::confidence)).orElseThrow();
+        return Stream.of(box, box.flipped())
+                .map(this::read)
+                .max(Comparator.comparing(Reading::confidence))
+                .orElseThrow();
     }
 
     /** Numbers do not count, because they are legible on a page in any script. */

@@ -112,7 +112,7 @@ record TextAreas(double direction, List<Box> boxes) {
             for (int next = 0; next < count; next++) {
                 int pixel = reached[next];
                 int column = pixel % columns;
-                for (int neighbour : new int[] {pixel - columns, pixel + columns, column > 0 ? pixel - 1 : -1,
+                for (int neighbour : new int[]{pixel - columns, pixel + columns, column > 0 ? pixel - 1 : -1,
                     column < columns - 1 ? pixel + 1 : -1}) {
                     if (neighbour >= 0 && neighbour < map.length && map[neighbour] > MIN_PIXEL) {
                         sum += map[neighbour];

@@ -20,7 +20,7 @@ class LineStepsTest {
 
     @Test
     void eachStepGetsItsMostProbableClass() {
-        var output = Tensor.of("y", new float[] {0.3f, 0.1f, 0.1f, 0.4f, 0.1f, 0.2f, 0.1f, 0.1f, 0.1f, 0.5f}, 1, 2, 5);
+        var output = Tensor.of("y", new float[]{0.3f, 0.1f, 0.1f, 0.4f, 0.1f, 0.2f, 0.1f, 0.1f, 0.1f, 0.5f}, 1, 2, 5);
 
         assertEquals(List.of(new LineSteps.Step(3, 0.4f, 0.1f), new LineSteps.Step(4, 0.5f, 0.5f)),
                 LineSteps.of(output, 2, 5));

@@ -102,7 +102,8 @@ record DrawnDocument(List<String> lines) {
             var font = PDType0Font.load(pdf, fontFile);
             float top = PAGE.getHeight() - 50;
             if (background != null) {
-                content.drawImage(JPEGFactory.createFromImage(pdf, background), 0, 0, PAGE.getWidth(), PAGE.getHeight());
+                content.drawImage(JPEGFactory.createFromImage(pdf, background), 0, 0, PAGE.getWidth(),
+                        PAGE.getHeight());
                 top = 20;
             }
             for (int row = 0; row < lines.size(); row++) {

@@ -76,7 +76,8 @@ final class ExampleModel {
 
     private static String amounts(String seller, String date, String net, String tax, String total) {
         return """
-                {"seller": "%s", "date": "%s", "net": %s, "tax": %s, "total": %s}""".formatted(seller, date, net, tax, total);
+                {"seller": "%s", "date": "%s", "net": %s, "tax": %s, "total": %s}""".formatted(seller, date, net, tax,
+                total);
     }
 
     static String review(Turn turn) {

@@ -62,18 +62,20 @@ abstract class PhotoScenarios {
     @BeforeAll
     void start() {
         assumeTrue(System.getenv(MODELS) != null, NO_MODELS);
-        terminal.ok("""
-                kubectl create namespace photos
-                k create secret generic llm-key --from-literal=apiKey=%1$s
-                k apply -f - <<<"---
-                {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: c},
-                 spec: {topology: mesh, replicas: 2, hiveMind: {replicas: 1}, memory: {replication: 1}, network: {egress: closed},
-                        neural: {enabled: false, textRecognition: true}, agentTemplate: {llm: %2$s},
-                        componentPods: {neural: {env: [{name: SWARM_RECOGNITION_MODELS, value: '%3$s'}]}}}}"
-                k wait --for=condition=Ready swarmcluster/c --timeout=4m
-                await_service
-                tar -cC "$%4$s" --exclude '*.py' PP-OCRv6_small_{det,rec}_onnx | at_service sh -c 'mkdir -p %3$s && tar -xC %3$s'
-                """.formatted(ScriptedProvider.KEY, provider.llm(), modelFolder, MODELS));
+        terminal.ok(
+                """
+                        kubectl create namespace photos
+                        k create secret generic llm-key --from-literal=apiKey=%1$s
+                        k apply -f - <<<"---
+                        {apiVersion: swarm.claudeflow.io/v1alpha1, kind: SwarmCluster, metadata: {name: c},
+                         spec: {topology: mesh, replicas: 2, hiveMind: {replicas: 1}, memory: {replication: 1}, network: {egress: closed},
+                                neural: {enabled: false, textRecognition: true}, agentTemplate: {llm: %2$s},
+                                componentPods: {neural: {env: [{name: SWARM_RECOGNITION_MODELS, value: '%3$s'}]}}}}"
+                        k wait --for=condition=Ready swarmcluster/c --timeout=4m
+                        await_service
+                        tar -cC "$%4$s" --exclude '*.py' PP-OCRv6_small_{det,rec}_onnx | at_service sh -c 'mkdir -p %3$s && tar -xC %3$s'
+                        """
+                        .formatted(ScriptedProvider.KEY, provider.llm(), modelFolder, MODELS));
     }
 
     @BeforeEach
@@ -151,9 +153,10 @@ abstract class PhotoScenarios {
     void aRowThatIsMissingFromThePhotosListIsNoticed() throws IOException {
         new DrawnDocument("Linden Stationery", "Article|Quantity|Amount", "Pencil|2|3.10", "Eraser|4|5.20",
                 "Notebook|6|7.30", "Stapler|8|19.40", "Folder|3|11.50").writePhoto(answered("list.jpg", "", "0"), 0);
-        answers.put("list.jpg", """
-                {"lines": [{"article": "Pencil", "quantity": 2, "amount": 3.1}, {"article": "Eraser", "quantity": 4, "amount": 5.2}, \
-                {"article": "Stapler", "quantity": 8, "amount": 19.4}, {"article": "Folder", "quantity": 3, "amount": 11.5}]}""");
+        answers.put("list.jpg",
+                """
+                        {"lines": [{"article": "Pencil", "quantity": 2, "amount": 3.1}, {"article": "Eraser", "quantity": 4, "amount": 5.2}, \
+                        {"article": "Stapler", "quantity": 8, "amount": 19.4}, {"article": "Folder", "quantity": 3, "amount": 11.5}]}""");
 
         terminal.ok("swarm extract in --fields 'lines[](article, quantity:number, amount:number)'")
                 .says("Notebook 6 7.30", "to check: in/list.jpg");
@@ -182,8 +185,9 @@ abstract class PhotoScenarios {
 
         terminal.run("extract --output table.csv").says("The table with 4 rows");
 
-        terminal.ok("tr -d '\\r' < table.csv").says("in/blank.jpg,Completed,Nobody,1.5,", "in/huge.png,",
-                "in/plain.jpg,Completed,Hazel Books,18.45,,\n");
+        terminal.ok("tr -d '\\r' < table.csv")
+                .says("in/blank.jpg,Completed,Nobody,1.5,", "in/huge.png,",
+                        "in/plain.jpg,Completed,Hazel Books,18.45,,\n");
         terminal.ok("grep cyrillic table.csv").says("Completed,Пекарня Журавль,95.7,", "not checked");
     }
 
@@ -233,16 +237,18 @@ abstract class PhotoScenarios {
         answered("1.jpg", seller + " 101", "92.35");
         try {
             // The function swarm would run in a subshell, which would get the signal instead of the command.
-            terminal.ok("""
-                    run_service_on gpu
-                    texts() { swarm memory list swarm.texts | wc -l; }
-                    before=$(texts)
-                    "${java[@]}" extract -n photos in --fields 'seller, total:number' --output table.csv 2> log &
-                    until [ "$(texts)" -ge $((before + 3)) ]; do sleep 0.5; done
-                    kill $!; wait $! || true; cat log table.csv
-                    k wait --for=jsonpath='{.status.phase}'=Suspended swarmtask/$(sed -n 's/^task: //p' log) --timeout=2m
-                    """)
-                    .says("is suspended", "The table with 3 rows", "in/0.jpg,Completed," + seller + " 100,51.35,,not checked",
+            terminal.ok(
+                    """
+                            run_service_on gpu
+                            texts() { swarm memory list swarm.texts | wc -l; }
+                            before=$(texts)
+                            "${java[@]}" extract -n photos in --fields 'seller, total:number' --output table.csv 2> log &
+                            until [ "$(texts)" -ge $((before + 3)) ]; do sleep 0.5; done
+                            kill $!; wait $! || true; cat log table.csv
+                            k wait --for=jsonpath='{.status.phase}'=Suspended swarmtask/$(sed -n 's/^task: //p' log) --timeout=2m
+                            """)
+                    .says("is suspended", "The table with 3 rows",
+                            "in/0.jpg,Completed," + seller + " 100,51.35,,not checked",
                             "in/1.jpg,Completed," + seller + " 101,92.35,,not checked");
         } finally {
             terminal.ok("run_service_on cpu; await_service");

@@ -49,7 +49,8 @@ final class RealCluster {
     /** A script that has the {@code swarm} command too, and whose kubectl is never stopped. */
     static Command.Answer bashWithSwarm(String script) {
         var client = Launch.client().stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-        return bash("unset -f kubectl\njava=(" + client + ")\nswarm() { NO_COLOR=1 \"${java[@]}\" \"$@\"; }\n" + script);
+        return bash(
+                "unset -f kubectl\njava=(" + client + ")\nswarm() { NO_COLOR=1 \"${java[@]}\" \"$@\"; }\n" + script);
     }
 
     /** A provider on this machine that pods can reach. */

@@ -16,7 +16,8 @@ abstract class SumScenarios {
             extract() { swarm extract --fields 'net:number, tax:number, total:number' --wait-timeout 5m --report report.json "$@"; }
             last() { jq -r .task report.json; }
             """;
-    private static final Pattern BILL = Pattern.compile("Bill (\\S+)\\s+Net +(\\S+)\\s+Tax +(\\S+)\\s+.*\\s+Total +([0-9.]+)");
+    private static final Pattern BILL = Pattern
+            .compile("Bill (\\S+)\\s+Net +(\\S+)\\s+Tax +(\\S+)\\s+.*\\s+Total +([0-9.]+)");
     private static final String RULE = "net + tax = total";
 
     private final ScriptedProvider provider;
@@ -40,10 +41,12 @@ abstract class SumScenarios {
     @Test
     void aTableOfSeveralPartsShowsItsRuleAndItsWorkbookKeepsIt() {
         answerBills();
-        terminal.ok("""
-                bill may/a.txt 252.10 47.90 300.00; bill may/b.txt 535.05 101.66 643.61 6.90; bill may/wrong.txt 46.68 9.34 56.02
-                extract may --items-per-task 2 --output book.xlsx
-                """).says("a rule that the table shows: " + RULE, "1 of 3 rows is to check: may/wrong.txt");
+        terminal.ok(
+                """
+                        bill may/a.txt 252.10 47.90 300.00; bill may/b.txt 535.05 101.66 643.61 6.90; bill may/wrong.txt 46.68 9.34 56.02
+                        extract may --items-per-task 2 --output book.xlsx
+                        """)
+                .says("a rule that the table shows: " + RULE, "1 of 3 rows is to check: may/wrong.txt");
         assertEquals(List.of(RULE), terminal.stdout("jq -r '.rules.found[]' report.json").lines());
         terminal.ok("swarm task items $(last) -o csv").says("the rule " + RULE + " gives 56.02, but total is 46.68");
 
@@ -60,8 +63,10 @@ abstract class SumScenarios {
         answerBills();
         terminal.ok("bill july/wrong.txt 81.90 16.38 98.28");
         terminal.exitsWith(2, "extract july --rule 'net + vat = total'").says("there is no field vat");
-        terminal.ok("extract july --rule 'net+tax=total'").says("Checked by your rule: " + RULE, "1 of 1 row is to check");
-        terminal.ok("extract july --rule 'net * 1.2 = total'").says("gives 98.28, but total is 81.90", "No model was called");
+        terminal.ok("extract july --rule 'net+tax=total'")
+                .says("Checked by your rule: " + RULE, "1 of 1 row is to check");
+        terminal.ok("extract july --rule 'net * 1.2 = total'")
+                .says("gives 98.28, but total is 81.90", "No model was called");
         terminal.ok("swarm task items $(last)").says("Checked by your rule: net * 1.2 = total", "(warning)");
         terminal.ok("swarm task correct $(last) --item july/wrong.txt total=89.28; swarm task items $(last) -o csv")
                 .says("gives 98.28, but total is 89.28");

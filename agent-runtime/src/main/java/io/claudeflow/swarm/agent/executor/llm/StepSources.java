@@ -67,7 +67,8 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
         document.unread().ifPresent(unread -> output.say("a picture was not read: " + unread.reason()));
         return document.unread().isPresent()
                 ? Optional.empty()
-                : Optional.of(reader.asText(path(), Objects.requireNonNull(files.base().get(path())), document.pages()));
+                : Optional
+                        .of(reader.asText(path(), Objects.requireNonNull(files.base().get(path())), document.pages()));
     }
 
     /**

@@ -23,7 +23,8 @@ final class InvoiceXml {
     private static final int MAX_BYTES = 32 << 20;
     /** Embedded files, signatures, and the names of the standard's versions. */
     private static final Pattern LEFT_OUT = Pattern
-            .compile(".*(?:BinaryObject|DocumentContext)|UBLExtensions|Signature|(?:UBLVersion|Customization|Profile)ID");
+            .compile(
+                    ".*(?:BinaryObject|DocumentContext)|UBLExtensions|Signature|(?:UBLVersion|Customization|Profile)ID");
     private static final Pattern LINE_ITEM = Pattern
             .compile("IncludedSupplyChainTradeLineItem|InvoiceLine|CreditNoteLine");
     /** These words make the names of CII long, and tell a reader nothing. */

@@ -134,7 +134,8 @@ final class PdfText {
             throw new UnreadableException("is damaged: some of its pages are missing");
         }
         var last = pages.removeLast();
-        pages.add(new PageContent(last.text() + reader.unplacedFields(), last.graphics(), last.inset(), last.unshown()));
+        pages.add(
+                new PageContent(last.text() + reader.unplacedFields(), last.graphics(), last.inset(), last.unshown()));
         return pages;
     }
 

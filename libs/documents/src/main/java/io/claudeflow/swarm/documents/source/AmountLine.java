@@ -64,7 +64,8 @@ public record AmountLine(Set<BigDecimal> numbers, List<BigDecimal> amounts, BigD
             }
         }
         var shape = LineShape.of(line);
-        return new AmountLine(numbers, amounts, deducted, percentages, (int) shape.figures(), shape.count(LineShape.Kind.DATE) > 0,
+        return new AmountLine(numbers, amounts, deducted, percentages, (int) shape.figures(),
+                shape.count(LineShape.Kind.DATE) > 0,
                 shape.isDistinctive(), !amounts.isEmpty() && SimilarLines.namesSumOrTax(line),
                 !amounts.isEmpty() && SimilarLines.namesSubtotal(line), SimilarLines.namesTax(line));
     }

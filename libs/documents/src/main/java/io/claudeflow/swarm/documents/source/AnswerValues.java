@@ -47,7 +47,9 @@ final class AnswerValues {
         }
 
         boolean isZeroOrOne() {
-            return Term.amount(terms).filter(amount -> amount.signum() == 0 || amount.equals(BigDecimal.ONE)).isPresent();
+            return Term.amount(terms)
+                    .filter(amount -> amount.signum() == 0 || amount.equals(BigDecimal.ONE))
+                    .isPresent();
         }
 
         boolean isDate() {

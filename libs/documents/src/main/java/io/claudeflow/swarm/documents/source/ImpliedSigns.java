@@ -48,7 +48,8 @@ final class ImpliedSigns {
      * @param inRows the places of one field's values in their own rows, with any sign
      * @param dated whether the elements have dates, as those of a statement do
      */
-    static void judge(List<Cell> inRows, boolean dated, TextLines lines, Map<String, Hit> places, Map<String, String> doubts) {
+    static void judge(List<Cell> inRows, boolean dated, TextLines lines, Map<String, Hit> places,
+            Map<String, String> doubts) {
         var amounts = inRows.stream().filter(cell -> amount(cell).signum() != 0).toList();
         boolean implied = dated && amounts.stream().anyMatch(cell -> isNegative(cell) && mayBePositive(cell));
         var signs = new ImpliedSigns(amounts, lines);
@@ -61,7 +62,9 @@ final class ImpliedSigns {
                 places.put(pointer, cell.hit());
                 doubts.remove(pointer);
             } else if (negative != null || !places.containsKey(pointer) && !mayBeFootnote(cell)) {
-                var reason = negative == null ? "" : byBalance.containsKey(cell) ? ", judging by the balance" : ", judging by the other rows";
+                var reason = negative == null
+                        ? ""
+                        : byBalance.containsKey(cell) ? ", judging by the balance" : ", judging by the other rows";
                 doubts.putIfAbsent(pointer, "its row (" + lines.get(cell.line()).place() + ") has it "
                         + (isNegative(cell) ? "without a minus" : "as a negative amount") + reason);
             }

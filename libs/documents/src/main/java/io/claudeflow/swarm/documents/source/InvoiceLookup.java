@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  */
 final class InvoiceLookup {
     /** The code 380 says that a document is an invoice, and must not make a total of 380 found. */
-    private static final Pattern CODE = Pattern.compile("(?m)^[ \\w/]*(?:(?<!Postcode)Code|LineID)(?: \\(\\w+\\))?: \\d+$");
+    private static final Pattern CODE = Pattern
+            .compile("(?m)^[ \\w/]*(?:(?<!Postcode)Code|LineID)(?: \\(\\w+\\))?: \\d+$");
     private static final Pattern ENTRY = Pattern.compile("( *)([\\w/]+)(?: \\(\\w+\\))*(?:: (.*))?");
     private static final Pattern AMOUNT = Pattern.compile("-?\\d{1,20}(?:\\.\\d{1,20})?");
 
@@ -55,7 +56,8 @@ final class InvoiceLookup {
         passages.stream()
                 .filter(InvoiceData::isIn)
                 .forEach(passage -> data.add(new Section(data.size(),
-                        new Passage(passage.file(), 0, CODE.matcher(passage.text()).replaceAll(""), false), "", false)));
+                        new Passage(passage.file(), 0, CODE.matcher(passage.text()).replaceAll(""), false), "",
+                        false)));
         if (data.isEmpty()) {
             hits = new Hits();
             return;
@@ -112,17 +114,19 @@ final class InvoiceLookup {
         }
         return kinds(value).flatMap(kind -> Stream.ofNullable(differences.get(kind)))
                 .findFirst()
-                .map(other -> "it is not in " + other.file() + ", which prevails over the pages and has " + other.text());
+                .map(other -> "it is not in " + other.file() + ", which prevails over the pages and has "
+                        + other.text());
     }
 
     private static Stream<Kind> kinds(Value value) {
         boolean inList = !value.element().isEmpty();
         return value.terms().stream().flatMap(term -> switch (term) {
-            case Term.Amount _, Term.Numeral _ -> Stream.of(inList ? Kind.ITEM_TOTAL : Kind.TOTAL);
+            case Term.Amount _,Term.Numeral _ -> Stream.of(inList ? Kind.ITEM_TOTAL : Kind.TOTAL);
             case Term.Day _ when !inList -> Stream.of(Kind.DATE);
             case Term.Words(var folded) when TextSearch.IBAN.matcher(folded).matches() -> Stream.of(Kind.ACCOUNT);
             case Term.Words(var folded) when !inList
-                    && 2 * folded.chars().filter(Character::isDigit).count() >= folded.length() -> Stream.of(Kind.NUMBER);
+                    && 2 * folded.chars().filter(Character::isDigit).count() >= folded.length() ->
+                Stream.of(Kind.NUMBER);
             default -> Stream.empty();
         });
     }

@@ -61,7 +61,8 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
     /** @param passages those of the document, which may have the data of an electronic invoice beside the sections; empty: the sections are cells */
     private static Lookup in(JsonNode answer, JsonNode schema, List<Section> sections, List<Passage> passages) {
         var values = AnswerValues.of(answer, schema);
-        var hits = search(values.stream().map(value -> value.element().isEmpty() ? value : value.withAnySign()).toList(),
+        var hits = search(
+                values.stream().map(value -> value.element().isEmpty() ? value : value.withAnySign()).toList(),
                 sections);
         var rows = ElementRows.of(values, passages.isEmpty() ? List.of() : sections, hits);
         var invoice = new InvoiceLookup(values, passages, sections);
@@ -79,13 +80,16 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
             // A document may write a date once for several rows.
             int copy = value.isDate() ? 1 : copies.getOrDefault(value.element(), 1);
             var inRow = Optional.ofNullable(rows.places().get(value.pointer()));
-            var onPage = inRow.or(() -> withDecimals(value, hits)).or(() -> hits.nearest(value.terms(), position))
+            var onPage = inRow.or(() -> withDecimals(value, hits))
+                    .or(() -> hits.nearest(value.terms(), position))
                     .filter(_ -> hits.count(inRow.isPresent() ? value.anySign() : value.terms()) >= copy)
                     .or(() -> copy == 1 ? pictures.lookAlike(value) : Optional.empty());
             var inXml = invoice.find(value).filter(_ -> copy == 1);
             var doubt = Optional.ofNullable(rows.doubts().get(value.pointer()))
                     .or(() -> onPage.flatMap(_ -> invoice.doubt(value)))
-                    .or(() -> onPage.isEmpty() && inXml.isEmpty() && hits.count(value.terms()) == 0 ? pictures.doubt(value) : Optional.empty());
+                    .or(() -> onPage.isEmpty() && inXml.isEmpty() && hits.count(value.terms()) == 0
+                            ? pictures.doubt(value)
+                            : Optional.empty());
             doubt.ifPresent(reason -> doubts.put(value.pointer(), reason));
             onPage.or(() -> inXml)
                     .filter(_ -> doubt.isEmpty())

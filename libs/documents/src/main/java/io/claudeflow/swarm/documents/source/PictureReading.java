@@ -55,9 +55,11 @@ final class PictureReading {
      */
     Optional<Hits.Hit> lookAlike(AnswerValues.Value value) {
         boolean isName = value.element().isEmpty();
-        return text(value).filter(text -> isName ? digits(text).isEmpty() : CHARS_PER_DIGIT * digits(text).length() <= text.length())
+        return text(value).filter(
+                text -> isName ? digits(text).isEmpty() : CHARS_PER_DIGIT * digits(text).length() <= text.length())
                 .flatMap(wanted -> phrases(wanted, 1)
-                        .filter(one -> shapes(one.folded()).equals(shapes(wanted)) || !isName && differInOneLetter(wanted, one.folded()))
+                        .filter(one -> shapes(one.folded()).equals(shapes(wanted))
+                                || !isName && differInOneLetter(wanted, one.folded()))
                         .min(Comparator.comparingInt(one -> Math.abs(one.folded().length() - wanted.length()))))
                 .map(one -> new Hits.Hit(one.section(), one.section().line(one.start()), one.start(), one.end()));
     }
@@ -88,7 +90,11 @@ final class PictureReading {
     }
 
     private static Optional<String> text(AnswerValues.Value value) {
-        return value.terms().stream().findFirst().filter(Term.Words.class::isInstance).map(Term.Words.class::cast)
+        return value.terms()
+                .stream()
+                .findFirst()
+                .filter(Term.Words.class::isInstance)
+                .map(Term.Words.class::cast)
                 .map(Term.Words::folded);
     }
 
@@ -112,7 +118,8 @@ final class PictureReading {
             var start = all.get(first);
             var folded = new StringBuilder();
             for (var word : all.subList(first, Math.min(all.size(), first + MAX_WORDS_OF_TEXT))) {
-                if (word.section() != start.section() || folded.append(word.folded()).length() > wanted.length() + slack) {
+                if (word.section() != start.section()
+                        || folded.append(word.folded()).length() > wanted.length() + slack) {
                     break;
                 }
                 if (folded.length() >= wanted.length() - slack) {
@@ -157,11 +164,13 @@ final class PictureReading {
             return false;
         }
         int distance = EditDistance.between(wanted, read);
-        return distance == 1 || distance == 2 && Arrays.equals(wanted.chars().sorted().toArray(), read.chars().sorted().toArray());
+        return distance == 1
+                || distance == 2 && Arrays.equals(wanted.chars().sorted().toArray(), read.chars().sorted().toArray());
     }
 
     /** Returns the most frequent of the similar readings as the picture writes it, or two that are equally frequent. */
-    private <T> Optional<String> mostFrequent(Function<Readings, List<Readings.Reading<T>>> kind, Predicate<T> similar) {
+    private <T> Optional<String> mostFrequent(Function<Readings, List<Readings.Reading<T>>> kind,
+            Predicate<T> similar) {
         if (readings == null) {
             readings = pictures.stream().map(section -> Readings.of(section.text, false)).toList();
         }
@@ -176,6 +185,8 @@ final class PictureReading {
         }
         int most = counts.values().stream().max(Integer::compare).orElse(0);
         counts.values().removeIf(count -> count < most);
-        return counts.isEmpty() || counts.size() > 2 ? Optional.empty() : Optional.of(String.join(" or ", counts.keySet()));
+        return counts.isEmpty() || counts.size() > 2
+                ? Optional.empty()
+                : Optional.of(String.join(" or ", counts.keySet()));
     }
 }

@@ -46,7 +46,8 @@ public final class RepeatedRows {
         var text = new TextLines(sections);
         return equal.entrySet()
                 .stream()
-                .filter(row -> lines(row.getValue(), hits, text).filter(lines -> lines < row.getKey().size()).isPresent())
+                .filter(row -> lines(row.getValue(), hits, text).filter(lines -> lines < row.getKey().size())
+                        .isPresent())
                 .findFirst()
                 .map(row -> CheckWarning.name(row.getKey().getLast()) + " repeats "
                         + CheckWarning.name(row.getKey().getFirst()) + ", and the document has that row less often");

@@ -49,8 +49,9 @@ final class RowColumn {
         this.hits = hits;
         height = IntStream.range(1, rows.size()).map(row -> anchor(row) - anchor(row - 1)).max().orElse(lines.size());
         side = countBeside(1) >= countBeside(-1) ? 1 : -1;
-        filled().forEach(row -> cell(row, side, Value::terms).ifPresent(cell -> holders.merge(cell.value().terms(), cell,
-                (first, second) -> distance(second) < distance(first) ? second : first)));
+        filled().forEach(
+                row -> cell(row, side, Value::terms).ifPresent(cell -> holders.merge(cell.value().terms(), cell,
+                        (first, second) -> distance(second) < distance(first) ? second : first)));
     }
 
     /** Returns the places that the values have in their own rows, with any sign. */
@@ -79,7 +80,9 @@ final class RowColumn {
             } else if (hits.count(value.terms()) > 0) {
                 elsewhere++;
                 if (own.isEmpty() && (describes || !value.isText()) && !hits.isFull(value.terms())) {
-                    otherRow(row, value).filter(place -> !sharesLine(row, place)).map(place -> new Stray(row, value, place)).ifPresent(strays::add);
+                    otherRow(row, value).filter(place -> !sharesLine(row, place))
+                            .map(place -> new Stray(row, value, place))
+                            .ifPresent(strays::add);
                 }
             }
         }
@@ -111,7 +114,9 @@ final class RowColumn {
     }
 
     private Optional<Value> value(int row) {
-        return row < 0 || row >= rows.size() ? Optional.empty() : Optional.ofNullable(rows.get(row).values().get(field));
+        return row < 0 || row >= rows.size()
+                ? Optional.empty()
+                : Optional.ofNullable(rows.get(row).values().get(field));
     }
 
     private int anchor(int row) {
@@ -142,7 +147,8 @@ final class RowColumn {
                         .values()
                         .values()
                         .stream()
-                        .filter(value -> !value.field().equals(field) && hits.has(value.anySign(), lines.position(line)))
+                        .filter(value -> !value.field().equals(field)
+                                && hits.has(value.anySign(), lines.position(line)))
                         .count();
     }
 
@@ -150,7 +156,8 @@ final class RowColumn {
     private Optional<Cell> cell(int row, int step, Function<Value, List<Term>> terms) {
         return value(row).flatMap(value -> hits.around(terms.apply(value), lines.position(anchor(row)))
                 .map(hit -> new Cell(row, value, hit, lines.indexOf(hit.position())))
-                .filter(cell -> step * (cell.line() - anchor(row)) >= 0 && step * (anchor(row + step) - cell.line()) > 0)
+                .filter(cell -> step * (cell.line() - anchor(row)) >= 0
+                        && step * (anchor(row + step) - cell.line()) > 0)
                 .min(Comparator.comparingInt(this::distance)));
     }
 
@@ -242,7 +249,9 @@ final class RowColumn {
         }
         // Recognition often overlooks a single digit.
         boolean overlooked = stray.value().isZeroOrOne() && other.hit().section().passage.recognized();
-        return !overlooked && distance(other) < own.length && part(other).filter(part -> isBelow(part, other.line(), own[distance(other)], stray.value())).isPresent();
+        return !overlooked && distance(other) < own.length
+                && part(other).filter(part -> isBelow(part, other.line(), own[distance(other)], stray.value()))
+                        .isPresent();
     }
 
     /** Whether a line has a part of the same kind in the same column, and no fewer such parts than the other line. */
@@ -252,7 +261,8 @@ final class RowColumn {
                 && shape.count(part.kind()) >= lines.shape(otherLine).count(part.kind())
                 && shape.parts()
                         .stream()
-                        .anyMatch(own -> own.kind() == part.kind() && own.isBelow(part, lines.onSamePage(line, otherLine)));
+                        .anyMatch(own -> own.kind() == part.kind()
+                                && own.isBelow(part, lines.onSamePage(line, otherLine)));
     }
 
     private Optional<LineShape.Part> part(Cell cell) {

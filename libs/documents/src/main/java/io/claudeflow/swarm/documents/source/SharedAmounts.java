@@ -34,8 +34,10 @@ final class SharedAmounts {
     static void judge(List<Row> rows, TextLines lines, Map<String, Hit> places, Map<String, String> doubts) {
         var pairs = rows.stream().flatMap(row -> pairs(row, lines, places).stream()).toList();
         var examples = new HashMap<List<String>, LineShape>();
-        pairs.stream().filter(pair -> !pair.isEqual() && lines.shape(pair.line()).count(LineShape.Kind.AMOUNT) > 0).forEach(pair -> examples.merge(pair.fields(),
-                lines.shape(pair.line()), (one, other) -> other.figures() < one.figures() ? other : one));
+        pairs.stream()
+                .filter(pair -> !pair.isEqual() && lines.shape(pair.line()).count(LineShape.Kind.AMOUNT) > 0)
+                .forEach(pair -> examples.merge(pair.fields(),
+                        lines.shape(pair.line()), (one, other) -> other.figures() < one.figures() ? other : one));
         for (var pair : pairs) {
             var example = examples.get(pair.fields());
             var shape = lines.shape(pair.line());

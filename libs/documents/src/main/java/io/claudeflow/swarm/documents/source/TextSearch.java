@@ -137,7 +137,8 @@ final class TextSearch {
             above.merge(start - lineStart, new Cell(line, end - lineStart, List.copyOf(open)),
                     (old, last) -> old.line() < line
                             ? last
-                            : new Cell(line, last.endColumn(), Stream.concat(old.open().stream(), open.stream()).toList()));
+                            : new Cell(line, last.endColumn(),
+                                    Stream.concat(old.open().stream(), open.stream()).toList()));
         }
     }
 

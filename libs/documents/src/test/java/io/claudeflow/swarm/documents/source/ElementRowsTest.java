@@ -58,7 +58,8 @@ class ElementRowsTest {
     void theMarkNamesTheOtherRow() {
         assertEquals(Map.of("/0/amount", "it is not in its own row, but in the row of [1] (page 1, line 2)"),
                 lookUp("Bolt 2.2, Nuts 2.2", "Bolt  1.10¶Nuts  2.20").doubts());
-        assertEquals(List.of("/0/amount", "/1/amount"), lookUp("Bolt 2.2, Nuts 1.1", "Bolt  1.10¶Nuts  2.20").missing());
+        assertEquals(List.of("/0/amount", "/1/amount"),
+                lookUp("Bolt 2.2, Nuts 1.1", "Bolt  1.10¶Nuts  2.20").missing());
     }
 
     @Test
@@ -117,7 +118,8 @@ class ElementRowsTest {
     @Test
     void twoFieldsShareACellOnlyIfTheRowHasNoOther() {
         var answer = Json.read("""
-                [{"name": "Bolt", "price": 2.5, "sum": 5}, {"name": "Nuts", "price": 3.5, "sum": 3.5}]""", JsonNode.class);
+                [{"name": "Bolt", "price": 2.5, "sum": 5}, {"name": "Nuts", "price": 3.5, "sum": 3.5}]""",
+                JsonNode.class);
         Function<String, Map<String, String>> doubts = row -> Lookup
                 .inDocument(answer, MissingNode.getInstance(), page("Bolt  2  2.50  5.00¶" + row))
                 .doubts();
@@ -151,12 +153,15 @@ class ElementRowsTest {
 
     @Test
     void aQuantityOfOneMayBeLeftOut() {
-        assertEquals(List.of(), lookUp("Bolt 1, Nuts 1, Wire 3", "Bolt  1 x  2.00¶Nuts  4.00¶Wire  3 x  6.00").missing());
+        assertEquals(List.of(),
+                lookUp("Bolt 1, Nuts 1, Wire 3", "Bolt  1 x  2.00¶Nuts  4.00¶Wire  3 x  6.00").missing());
     }
 
     @Test
     void aValueThatIsOnManyEarlierLinesIsStillFoundInItsRow() {
-        var text = IntStream.range(0, 100).mapToObj(at -> "P" + at + "  7  " + at + ".50¶").collect(Collectors.joining());
+        var text = IntStream.range(0, 100)
+                .mapToObj(at -> "P" + at + "  7  " + at + ".50¶")
+                .collect(Collectors.joining());
         var brief = IntStream.range(0, 100).mapToObj(at -> "P" + at + " " + at + ".5, ").collect(Collectors.joining());
 
         assertEquals(List.of(), lookUp(brief + "Last 7", text + "Last  1  7.00").missing());

@@ -40,14 +40,19 @@ class PictureReadingTest {
     void aValueThatIsNotFoundIsShownWithWhatResemblesIt(String value, String reading) throws JsonProcessingException {
         var lookup = lookUp(value, Passage.ofRecognized("", 0, RECEIPT));
         assertEquals(List.of("/value"), lookup.missing());
-        assertEquals(reading == null ? Map.of() : Map.of("/value", "the picture seems to say " + reading), lookup.doubts());
+        assertEquals(reading == null ? Map.of() : Map.of("/value", "the picture seems to say " + reading),
+                lookup.doubts());
     }
 
     @Test
     void onlyInAPictureMayANameHaveCharactersThatLookAlike() throws JsonProcessingException {
         var name = "\"Gullwing Stationers Ltd\"";
         assertEquals(List.of("GULLW1NG STATI0NERSLTD"),
-                lookUp(name, Passage.ofRecognized("", 0, RECEIPT)).found().values().stream().map(Place::match).toList());
+                lookUp(name, Passage.ofRecognized("", 0, RECEIPT)).found()
+                        .values()
+                        .stream()
+                        .map(Place::match)
+                        .toList());
         var inText = lookUp(name, new Passage("", 0, RECEIPT, false));
         assertEquals(List.of("/value"), inText.missing());
         assertEquals(Map.of(), inText.doubts());
@@ -73,12 +78,14 @@ class PictureReadingTest {
             Pen                 | PIN                 | false
             AB-0417             | AB-O417             | false
             """)
-    void theDescriptionOfAnElementMayDifferInOneLetter(String description, String read, boolean found) throws JsonProcessingException {
+    void theDescriptionOfAnElementMayDifferInOneLetter(String description, String read, boolean found)
+            throws JsonProcessingException {
         var lookup = lookUp("[{\"text\": \"" + description + "\"}]", Passage.ofRecognized("", 0, read));
         assertEquals(found, lookup.missing().isEmpty());
     }
 
     private static Lookup lookUp(String value, Passage passage) throws JsonProcessingException {
-        return Lookup.inDocument(new ObjectMapper().readTree("{\"value\": " + value + "}"), MissingNode.getInstance(), List.of(passage));
+        return Lookup.inDocument(new ObjectMapper().readTree("{\"value\": " + value + "}"), MissingNode.getInstance(),
+                List.of(passage));
     }
 }

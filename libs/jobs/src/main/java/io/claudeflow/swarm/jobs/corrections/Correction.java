@@ -93,7 +93,8 @@ public record Correction(String content, String item, Element element, SortedMap
     static Instant lastChangeOfNumbers(List<Correction> corrections) {
         return corrections.stream()
                 .flatMap(correction -> correction.values.values().stream())
-                .filter(one -> one.changed() && (one.value().isNumber() || one.was().isNumber() || one.value().isContainerNode()))
+                .filter(one -> one.changed()
+                        && (one.value().isNumber() || one.was().isNumber() || one.value().isContainerNode()))
                 .map(Value::time)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);

@@ -143,8 +143,10 @@ final class TableJob implements Closeable {
             // The table gets the rules of this command, also if an earlier command has submitted its first parts.
             table.loop.tasks()
                     .values()
-                    .forEach(task -> swarm.tasks().annotating(GivenRules.annotations(GivenRules.of(
-                            question.request().annotations()))).annotate(task));
+                    .forEach(task -> swarm.tasks()
+                            .annotating(GivenRules.annotations(GivenRules.of(
+                                    question.request().annotations())))
+                            .annotate(task));
             table.loop.retryFailed();
             table.loop.begin();
             caller.listener().say("task: " + table.firstName());

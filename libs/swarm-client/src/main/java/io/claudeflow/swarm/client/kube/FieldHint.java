@@ -62,7 +62,8 @@ final class FieldHint {
         String best = null;
         int distance = CLOSE;
         for (var candidate : allowed) {
-            int apart = EditDistance.between(name.toLowerCase(java.util.Locale.ROOT), candidate.toLowerCase(java.util.Locale.ROOT));
+            int apart = EditDistance.between(name.toLowerCase(java.util.Locale.ROOT),
+                    candidate.toLowerCase(java.util.Locale.ROOT));
             if (apart < distance) {
                 distance = apart;
                 best = candidate;

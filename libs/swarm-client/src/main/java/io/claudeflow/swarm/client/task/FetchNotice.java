@@ -11,7 +11,8 @@ public final class FetchNotice {
     public void observe(String wait, Listener listener) {
         if (!said && wait.contains(WaitMessage.FETCHES)) {
             said = true;
-            listener.say("The swarm fetches the models that read scans and photos (about 30 MB). It does that only once.");
+            listener.say(
+                    "The swarm fetches the models that read scans and photos (about 30 MB). It does that only once.");
         }
     }
 }

@@ -194,11 +194,14 @@ public record Tasks(KubeApi api, String namespace, Map<String, String> labels, M
     /** Gives a task that exists the annotations of this object. */
     public KubeObject annotate(KubeObject task) {
         var present = task.map("metadata.annotations");
-        if (annotations.entrySet().stream().allMatch(one -> one.getValue().equals(present.getOrDefault(one.getKey(), "")))) {
+        if (annotations.entrySet()
+                .stream()
+                .allMatch(one -> one.getValue().equals(present.getOrDefault(one.getKey(), "")))) {
             return task;
         }
         var patch = JsonNodeFactory.instance.objectNode();
-        annotations.forEach((key, value) -> patch.withObject("/metadata/annotations").put(key, value.isEmpty() ? null : value));
+        annotations.forEach(
+                (key, value) -> patch.withObject("/metadata/annotations").put(key, value.isEmpty() ? null : value));
         return api.patch(TaskPaths.one(namespace, task.name()), patch);
     }
 

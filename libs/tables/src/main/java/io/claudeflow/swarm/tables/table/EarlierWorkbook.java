@@ -17,7 +17,8 @@ import java.util.function.Function;
  * @param answers the answers for the items that the run does not have, in the order in which they were written
  * @param contents the digests of all its items, in the order in which they were written
  */
-public record EarlierWorkbook(List<CellEdit> edits, List<EarlierAnswer> answers, TableRules rules, List<String> contents) {
+public record EarlierWorkbook(List<CellEdit> edits, List<EarlierAnswer> answers, TableRules rules,
+        List<String> contents) {
     public static final EarlierWorkbook NONE = ofRules(TableRules.NONE);
 
     /** Returns what is known of a workbook that is not at hand. */
@@ -42,6 +43,7 @@ public record EarlierWorkbook(List<CellEdit> edits, List<EarlierAnswer> answers,
         } catch (IOException | RuntimeException notOurs) {
             return NONE;
         }
-        return new EarlierWorkbook(WorkbookEdits.withElements(read.edits, elements), read.answers, read.rules, read.contents);
+        return new EarlierWorkbook(WorkbookEdits.withElements(read.edits, elements), read.answers, read.rules,
+                read.contents);
     }
 }

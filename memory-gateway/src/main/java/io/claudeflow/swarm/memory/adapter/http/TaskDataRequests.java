@@ -122,8 +122,9 @@ public final class TaskDataRequests {
         }
         return hasRunStep(caller, taskUid).compose(allowed -> allowed
                 ? request.apply(taskUid, content)
-                : Future.failedFuture(new SwarmException(ErrorCode.FORBIDDEN, "the agent may not read or store a text for "
-                        + taskUid + ", because it has run no step of that task")));
+                : Future.failedFuture(
+                        new SwarmException(ErrorCode.FORBIDDEN, "the agent may not read or store a text for "
+                                + taskUid + ", because it has run no step of that task")));
     }
 
     private Future<Boolean> hasRunStep(Caller caller, String taskUid) {

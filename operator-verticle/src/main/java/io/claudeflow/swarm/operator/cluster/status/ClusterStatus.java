@@ -126,7 +126,9 @@ public final class ClusterStatus {
             endpoints.put("memory", Objects.requireNonNullElse(memory.exposeUrl(), scheme + names.memoryApi()));
         }
         // A service that Ready does not wait for is listed once it serves.
-        if (cluster.getSpec().servesNeural() ? !awaitsGpu() : cluster.getSpec().runsNeural() && observed.neuralReady()) {
+        if (cluster.getSpec().servesNeural()
+                ? !awaitsGpu()
+                : cluster.getSpec().runsNeural() && observed.neuralReady()) {
             endpoints.put("neural", scheme + names.neuralApi());
         }
         if (AutoscalingSpec.served(cluster.getSpec().autoscaling())) {

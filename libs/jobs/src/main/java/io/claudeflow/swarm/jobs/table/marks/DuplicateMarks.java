@@ -45,6 +45,9 @@ public final class DuplicateMarks {
 
     /** Whether the run is marked as a duplicate, here or by {@link SimilarRowMarks}. */
     public static boolean isMarked(JsonNode run) {
-        return run.at("/sources/doubts").valueStream().anyMatch(doubt -> doubt.asText().startsWith(SAME) || doubt.asText().startsWith(SimilarRowMarks.SIMILAR));
+        return run.at("/sources/doubts")
+                .valueStream()
+                .anyMatch(
+                        doubt -> doubt.asText().startsWith(SAME) || doubt.asText().startsWith(SimilarRowMarks.SIMILAR));
     }
 }

@@ -93,7 +93,8 @@ public final class EmptyCellMarks {
             TableRow.ofRun(run, schemas)
                     .stream()
                     .filter(_ -> !run.has("duplicateOf"))
-                    .forEach(row -> bySubtask.computeIfAbsent(run.path("subtask").asText(), _ -> new Columns()).add(row));
+                    .forEach(row -> bySubtask.computeIfAbsent(run.path("subtask").asText(), _ -> new Columns())
+                            .add(row));
         }
         var expected = new HashMap<String, List<String>>();
         bySubtask.forEach((subtask, columns) -> {
@@ -135,7 +136,8 @@ public final class EmptyCellMarks {
     /** Whether the cell has a mark or a confirmation already. A field that the answer omits is confirmed with the other values of its row. */
     private static boolean isSettled(TableRow row, String column, JsonNode run) {
         var values = run.at("/sources/values");
-        for (var pointer = row.pointer() + column; !pointer.isEmpty(); pointer = pointer.substring(0, pointer.lastIndexOf('/'))) {
+        for (var pointer = row.pointer() + column; !pointer.isEmpty(); pointer = pointer.substring(0,
+                pointer.lastIndexOf('/'))) {
             if (values.has(pointer)) {
                 return true;
             }

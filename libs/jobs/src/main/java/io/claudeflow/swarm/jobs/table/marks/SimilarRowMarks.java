@@ -59,12 +59,18 @@ public final class SimilarRowMarks {
             // The rows of an input table are no documents, and a file with the same bytes has its mark already.
             if (!run.has("data") && !run.has("duplicateOf")
                     && (RunContents.of(run).isEmpty() || contents.add(List.of(subtask, RunContents.of(run))))) {
-                own.addAll(rows(at, subtask, run.path("item").asText(), RunContents.of(run), TableRow.ofRun(run, schemas)));
+                own.addAll(rows(at, subtask, run.path("item").asText(), RunContents.of(run),
+                        TableRow.ofRun(run, schemas)));
             }
         }
         var all = new ArrayList<Row>();
-        own.stream().map(Row::subtask).distinct().forEach(subtask -> earlier.answers().forEach(old -> all
-                .addAll(rows(-1, subtask, old.item(), old.content(), TableRow.ofAnswer(old.answer(), subtask, schemas)))));
+        own.stream()
+                .map(Row::subtask)
+                .distinct()
+                .forEach(subtask -> earlier.answers()
+                        .forEach(old -> all
+                                .addAll(rows(-1, subtask, old.item(), old.content(),
+                                        TableRow.ofAnswer(old.answer(), subtask, schemas)))));
         all.addAll(own);
         var places = new HashMap<String, Integer>();
         earlier.contents().forEach(content -> places.put(content, places.size()));

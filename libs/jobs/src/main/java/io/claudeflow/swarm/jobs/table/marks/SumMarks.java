@@ -52,7 +52,8 @@ public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers) 
             throws InterruptedException {
         var sums = new TableSums(context.schemas());
         boolean hasSources = spread(runs).anyMatch(run -> run.path("sources").has("status"));
-        if (!hasSources && context.given().equals(TableRules.NONE) && context.earlier().rules().equals(TableRules.NONE)) {
+        if (!hasSources && context.given().equals(TableRules.NONE)
+                && context.earlier().rules().equals(TableRules.NONE)) {
             return NONE;
         }
         spread(runs).forEach(run -> sums.addToSample(answer(run)));
@@ -149,8 +150,9 @@ public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers) 
         if (lines.isEmpty() && hasNumbers && !kept.dropped().isEmpty()) {
             lines.add("No sum was checked, because you have dropped " + String.join(" and ", kept.dropped()));
         } else if (lines.isEmpty() && hasNumbers) {
-            lines.add("No sum was checked, because the rows show no rule. Ask for all fields of a sum, or state it as in:"
-                    + " swarm extract --rule 'net + tax = total'");
+            lines.add(
+                    "No sum was checked, because the rows show no rule. Ask for all fields of a sum, or state it as in:"
+                            + " swarm extract --rule 'net + tax = total'");
         }
         return lines.stream().map(Phrases::printable).toList();
     }

@@ -78,7 +78,8 @@ public record InterruptedTable(KubeObject cluster, TableFile file, @Nullable Int
         var rows = results.table(listener::warn);
         var _ = file.write(rows, WorkbookRuns.storeState(results.runs()),
                 task.name() + api.selection(cluster.namespace()), listener);
-        listener.say("Its rows whose pictures were not read yet are not checked. To check them needs no call of a model.");
+        listener.say(
+                "Its rows whose pictures were not read yet are not checked. To check them needs no call of a model.");
     }
 
     private NamedTask named(KubeObject task) {
@@ -95,7 +96,8 @@ public record InterruptedTable(KubeObject cluster, TableFile file, @Nullable Int
                 .forEach(step -> steps.put(PendingAnswer.name(task.ledgerUid(), step), step));
         var answers = new ConcurrentHashMap<String, String>();
         try (var memory = new LazyMemory(() -> Services.memory(api, cluster))) {
-            var _ = StoredTexts.in(memory::get).read(steps.keySet(), (name, text) -> answers.put(steps.get(name), text));
+            var _ = StoredTexts.in(memory::get)
+                    .read(steps.keySet(), (name, text) -> answers.put(steps.get(name), text));
         }
         return answers;
     }

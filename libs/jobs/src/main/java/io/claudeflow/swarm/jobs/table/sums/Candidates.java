@@ -175,9 +175,10 @@ final class Candidates {
 
     private Rule solved(List<Expression> added, List<Expression> subtracted, Expression result) {
         // An opening balance comes first even if it is small, because its absence does not mean that it is zero.
-        var first = added.getFirst() instanceof Sum sum && (hasBothSigns(sum) || subtracted.stream().anyMatch(Sum.class::isInstance))
-                ? added.stream().filter(Field.class::isInstance).findFirst().orElse(sum)
-                : added.getFirst();
+        var first = added.getFirst() instanceof Sum sum
+                && (hasBothSigns(sum) || subtracted.stream().anyMatch(Sum.class::isInstance))
+                        ? added.stream().filter(Field.class::isInstance).findFirst().orElse(sum)
+                        : added.getFirst();
         var left = first;
         for (var term : added) {
             left = term.equals(first) ? left : new Operation(left, '+', term);
@@ -248,7 +249,8 @@ final class Candidates {
             var left = new Operation(new Previous(first.balance()), first.operator(), first.amount());
             rules.add(new Rule(left, first.balance()));
             changes.stream()
-                    .filter(second -> second.balance().equals(first.balance()) && !second.amount().equals(first.amount())
+                    .filter(second -> second.balance().equals(first.balance())
+                            && !second.amount().equals(first.amount())
                             && first.operator() <= second.operator())
                     .forEach(second -> rules
                             .add(new Rule(new Operation(left, second.operator(), second.amount()), first.balance())));

@@ -98,7 +98,8 @@ final class Evidence {
     /** A line of a statement has either a debit or a credit. It equals the balance if the previous one is zero. */
     private boolean isTelling(List<BigDecimal> numbers, Outcome outcome) {
         if (check.isRunning()) {
-            return !numbers.isEmpty() && numbers.stream().noneMatch(one -> one.abs().compareTo(outcome.given().value().abs()) == 0);
+            return !numbers.isEmpty()
+                    && numbers.stream().noneMatch(one -> one.abs().compareTo(outcome.given().value().abs()) == 0);
         }
         return numbers.size() == operands.size() && (check.multiplies()
                 ? !numbers.contains(BigDecimal.ONE)

@@ -85,8 +85,11 @@ final class Explanation {
         if (result.remainder(CASH_STEP).signum() == 0 && difference.add(difference).compareTo(CASH_STEP) <= 0) {
             return true;
         }
-        return (difference.compareTo(CASH_STEP) <= 0 || difference.compareTo(BigDecimal.ONE) < 0 && Amount.isWhole(result))
-                && lines.stream().flatMap(line -> line.amounts().stream()).anyMatch(amount -> Amount.isNear(amount, difference));
+        return (difference.compareTo(CASH_STEP) <= 0
+                || difference.compareTo(BigDecimal.ONE) < 0 && Amount.isWhole(result))
+                && lines.stream()
+                        .flatMap(line -> line.amounts().stream())
+                        .anyMatch(amount -> Amount.isNear(amount, difference));
     }
 
     private boolean explainsFields(RuleCheck check, Outcome outcome) {
@@ -110,12 +113,14 @@ final class Explanation {
     }
 
     private boolean explainsSum(RuleCheck check, Outcome outcome, List<BigDecimal> operands) {
-        return printed(check.rule().all(Sum.class), outcome).filter(list -> !list.lacksOrRepeatsALine(operands)).filter(list -> {
-            var terms = new ArrayList<Term>();
-            list.discounts().forEach(amount -> terms.add(new Term(amount, false, true)));
-            terms.addAll(termsUpToResult(list.lastLine() + 1, check, outcome, at -> !list.isLikeElement(at)));
-            return addsUp(terms, outcome);
-        }).isPresent();
+        return printed(check.rule().all(Sum.class), outcome).filter(list -> !list.lacksOrRepeatsALine(operands))
+                .filter(list -> {
+                    var terms = new ArrayList<Term>();
+                    list.discounts().forEach(amount -> terms.add(new Term(amount, false, true)));
+                    terms.addAll(termsUpToResult(list.lastLine() + 1, check, outcome, at -> !list.isLikeElement(at)));
+                    return addsUp(terms, outcome);
+                })
+                .isPresent();
     }
 
     /** Whether the document shows that the summed list lacks a line, or repeats one. */
@@ -139,10 +144,16 @@ final class Explanation {
                 if (!own.isEmpty()) {
                     amounts.add(own.getLast());
                     var candidates = free.computeIfAbsent(AmountLine.plain(own.getLast()),
-                            amount -> new LinkedHashSet<>(linesWith(amount).stream().filter(at -> !owned.get(at)).toList()));
+                            amount -> new LinkedHashSet<>(
+                                    linesWith(amount).stream().filter(at -> !owned.get(at)).toList()));
                     lineOf(own.getLast(), element, candidates).ifPresent(at -> {
                         owned.set(at);
-                        lines.get(at).numbers().stream().map(free::get).filter(Objects::nonNull).forEach(some -> some.remove(at));
+                        lines.get(at)
+                                .numbers()
+                                .stream()
+                                .map(free::get)
+                                .filter(Objects::nonNull)
+                                .forEach(some -> some.remove(at));
                     });
                 }
             });
@@ -181,7 +192,8 @@ final class Explanation {
                 line.amounts()
                         .stream()
                         .takeWhile(amount -> !amount.equals(result))
-                        .filter(amount -> !operands.contains(amount) && !amount.equals(AmountLine.plain(outcome.computed().value())))
+                        .filter(amount -> !operands.contains(amount)
+                                && !amount.equals(AmountLine.plain(outcome.computed().value())))
                         .forEach(amount -> terms.add(new Term(amount, true, !line.isTax())));
             }
         }
@@ -217,7 +229,8 @@ final class Explanation {
     private boolean explainsElement(RuleCheck check, Outcome outcome, List<BigDecimal> operands) {
         var difference = AmountLine.plain(outcome.difference());
         // The price in the place of the amount, or a quantity that is wrong by one, is no discount.
-        if (Collections.frequency(operands, AmountLine.plain(outcome.given().value())) > 1 || operands.contains(difference)) {
+        if (Collections.frequency(operands, AmountLine.plain(outcome.given().value())) > 1
+                || operands.contains(difference)) {
             return false;
         }
         int line = lineOf(outcome).orElseThrow();
@@ -253,7 +266,8 @@ final class Explanation {
         var places = summariesWith(result);
         return values(check.rule().withResultLast().left().names().limit(1), outcome.figures()).anyMatch(result::equals)
                 && places.size() > 1 && linesWith(computed).isEmpty()
-                && linesWith(outcome.given().value().add(outcome.difference())).stream().allMatch(at -> at >= places.get(1))
+                && linesWith(outcome.given().value().add(outcome.difference())).stream()
+                        .allMatch(at -> at >= places.get(1))
                 && lines.stream()
                         .filter(AmountLine::isSummary)
                         .flatMap(line -> line.amounts().stream())
@@ -270,7 +284,8 @@ final class Explanation {
         double computed = Math.abs(outcome.computed().value().doubleValue()) / unit;
         double given = Math.abs(outcome.given().value().doubleValue());
         return rate <= 1 && DoubleStream.of(1 - rate, 1 + rate, 1 / (1 + rate))
-                .anyMatch(factor -> Math.abs(computed * factor - given) <= outcome.computed().error() / unit + 2 * HALF_CENT);
+                .anyMatch(factor -> Math.abs(computed * factor - given) <= outcome.computed().error() / unit
+                        + 2 * HALF_CENT);
     }
 
     private static Stream<BigDecimal> values(Stream<String> names, Figures figures) {

@@ -77,7 +77,8 @@ public final class GivenRules {
 
     /** These annotations are separate from the options, because they must never change the rules of a workbook. */
     public static Map<String, String> annotationsOfWorkbook(TableRules rules) {
-        return Map.of(WORKBOOK_STATED, String.join("\n", rules.stated()), WORKBOOK_FOUND, String.join("\n", rules.found()),
+        return Map.of(WORKBOOK_STATED, String.join("\n", rules.stated()), WORKBOOK_FOUND,
+                String.join("\n", rules.found()),
                 WORKBOOK_DROPPED, String.join("\n", rules.dropped()));
     }
 

@@ -43,12 +43,16 @@ final class PrintedList {
         var sum = AmountLine.plain(outcome.computed().value());
         subtotal = firstAfterElements(line -> line.amounts().contains(sum) && (amounts.size() > 1 || line.isSummary()));
         end = Math.min(subtotal, firstAfterElements(AmountLine::isSummary));
-        mayHaveDiscounts = outcome.difference().signum() < 0 && amounts.stream().allMatch(amount -> amount.signum() >= 0)
+        mayHaveDiscounts = outcome.difference().signum() < 0
+                && amounts.stream().allMatch(amount -> amount.signum() >= 0)
                 && owned.stream().noneMatch(at -> lines.get(at).hasDate());
     }
 
     private int firstAfterElements(Predicate<AmountLine> wanted) {
-        return IntStream.range(last + 1, lines.size()).filter(at -> wanted.test(lines.get(at))).findFirst().orElse(lines.size());
+        return IntStream.range(last + 1, lines.size())
+                .filter(at -> wanted.test(lines.get(at)))
+                .findFirst()
+                .orElse(lines.size());
     }
 
     int lastLine() {
@@ -92,7 +96,10 @@ final class PrintedList {
                 .filter(at -> outcome.difference().signum() < 0 && !owned.get(at)
                         && (isLikeElement(at) ? mayHaveDiscounts : at < last))
                 .toArray();
-        var deducted = IntStream.of(places).mapToObj(at -> lines.get(at).deducted()).filter(amount -> amount.signum() > 0).toList();
+        var deducted = IntStream.of(places)
+                .mapToObj(at -> lines.get(at).deducted())
+                .filter(amount -> amount.signum() > 0)
+                .toList();
         return Stream.concat(amountsOf(IntStream.of(places)),
                 deducted.stream().reduce(BigDecimal::add).filter(_ -> deducted.size() > 1).stream());
     }

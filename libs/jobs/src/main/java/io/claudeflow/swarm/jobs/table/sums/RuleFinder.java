@@ -91,7 +91,8 @@ final class RuleFinder {
             case ADDITION, MULTIPLICATION -> !covered.containsAll(own)
                     && rivals(check.scope(), kind).noneMatch(rival -> own.containsAll(rival.rule().operands()));
             case SUM_OF_LIST -> Collections.disjoint(covered, check.rule().all(Sum.class))
-                    && rivals(check.scope(), kind).noneMatch(rival -> !dropped.contains(rival) && hasSameAim(rival, check));
+                    && rivals(check.scope(), kind)
+                            .noneMatch(rival -> !dropped.contains(rival) && hasSameAim(rival, check));
             case RUNNING_BALANCE -> Collections.disjoint(covered, check.rule().all(Previous.class));
         };
         if (kind == Kind.SUM_OF_LIST) {
@@ -99,7 +100,9 @@ final class RuleFinder {
             covered.addAll(fields.in(check.scope()));
         }
         if (isNew && (kept.contains(check) || evidence.provesRule(candidates.logOfTried(check.rule()), covered,
-                new SumVariants(check, rivals(check.scope(), Kind.ADDITION).filter(rival -> !dropped.contains(rival)).toList(), fields)))) {
+                new SumVariants(check,
+                        rivals(check.scope(), Kind.ADDITION).filter(rival -> !dropped.contains(rival)).toList(),
+                        fields)))) {
             taken.add(check);
             found.add(check);
         }
@@ -111,7 +114,11 @@ final class RuleFinder {
     }
 
     private Set<String> summedLists(RuleCheck check) {
-        return check.rule().all(Sum.class).stream().map(sum -> fields.scopeOf(sum.summand())).collect(Collectors.toSet());
+        return check.rule()
+                .all(Sum.class)
+                .stream()
+                .map(sum -> fields.scopeOf(sum.summand()))
+                .collect(Collectors.toSet());
     }
 
     private Stream<RuleCheck> rivals(String scope, Kind kind) {

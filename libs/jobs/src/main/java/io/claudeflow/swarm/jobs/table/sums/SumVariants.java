@@ -61,16 +61,20 @@ final class SumVariants {
     boolean accept(Outcome outcome, Explanation explanation) {
         var figures = outcome.figures();
         return exceedsSumByAField(outcome) || fitsRelatedRule(figures)
-                || alternatives.stream().anyMatch(other -> other.in(figures, Map.of()).filter(one -> explanation.explains(other, one)).isPresent())
+                || alternatives.stream()
+                        .anyMatch(other -> other.in(figures, Map.of())
+                                .filter(one -> explanation.explains(other, one))
+                                .isPresent())
                         && !explanation.showsWrongList(check, outcome);
     }
 
     /** The rule may come from rows in which the tax or the opening balance is zero. */
     private boolean exceedsSumByAField(Outcome outcome) {
-        return check.rule().left() instanceof Sum && outcome.computed().value().signum() != 0 && fields.in(check.scope())
-                .stream()
-                .filter(field -> !field.equals(check.rule().right()))
-                .flatMap(field -> Stream.ofNullable(outcome.figures().value(field.name())))
-                .anyMatch(value -> Amount.isNear(value, outcome.difference()));
+        return check.rule().left() instanceof Sum && outcome.computed().value().signum() != 0
+                && fields.in(check.scope())
+                        .stream()
+                        .filter(field -> !field.equals(check.rule().right()))
+                        .flatMap(field -> Stream.ofNullable(outcome.figures().value(field.name())))
+                        .anyMatch(value -> Amount.isNear(value, outcome.difference()));
     }
 }

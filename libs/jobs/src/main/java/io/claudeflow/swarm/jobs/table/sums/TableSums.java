@@ -86,7 +86,8 @@ public final class TableSums {
 
     private static Stream<String> without(List<String> texts, List<String> replaced) {
         var versions = replaced.stream().flatMap(text -> read(text).stream()).map(Rule::operands).toList();
-        return texts.stream().filter(text -> read(text).filter(rule -> !versions.contains(rule.operands())).isPresent());
+        return texts.stream()
+                .filter(text -> read(text).filter(rule -> !versions.contains(rule.operands())).isPresent());
     }
 
     /** Returns nothing for a text that is no rule, which a person may have put into an annotation. */

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BareNumberMarksTest {
     @Test
     void aHouseNumberIsNoTotal() {
-        assertEquals("to check: total: the other rows have cents here, but this number stands only in \"No. 5 Mill Lane\"",
+        assertEquals(
+                "to check: total: the other rows have cents here, but this number stands only in \"No. 5 Mill Lane\"",
                 lastOf("13.40", run("No. ", "5", " Mill Lane")).at("/warnings/0").asText());
     }
 
@@ -42,8 +43,14 @@ class BareNumberMarksTest {
 
     private static JsonNode run(String before, String match, String after) {
         var run = JsonNodeFactory.instance.objectNode();
-        run.putObject("sources").put("status", "found").putObject("values").putObject("/total").put("found", true)
-                .put("before", before).put("match", match).put("after", after);
+        run.putObject("sources")
+                .put("status", "found")
+                .putObject("values")
+                .putObject("/total")
+                .put("found", true)
+                .put("before", before)
+                .put("match", match)
+                .put("after", after);
         return run;
     }
 }

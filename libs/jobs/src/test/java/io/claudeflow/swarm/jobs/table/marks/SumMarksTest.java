@@ -75,7 +75,8 @@ class SumMarksTest {
             read.addAll(contents);
             return contents.stream().collect(Collectors.toMap(one -> one, one -> texts.getOrDefault(one, "")));
         });
-        return SumMarks.add(runs, new SumMarks.Context(schemas, given, earlier, stored, _ -> corrections), warnings::add);
+        return SumMarks.add(runs, new SumMarks.Context(schemas, given, earlier, stored, _ -> corrections),
+                warnings::add);
     }
 
     private static List<String> marks(List<JsonNode> runs) {
@@ -186,7 +187,8 @@ class SumMarksTest {
         var wrong = "{'net': 9.5, 'lines': [{'amount': 4.75}, {'amount': 4.75}, {'amount': 4.75}]}";
         var march = run("mar", wrong);
         update(file, TableRules.NONE, march);
-        assertEquals(List.of("mar to check: net: the rule " + lines + " gives 14.25, but net is 9.50"), marks(List.of(march)));
+        assertEquals(List.of("mar to check: net: the rule " + lines + " gives 14.25, but net is 9.50"),
+                marks(List.of(march)));
 
         update(file, new TableRules(List.of(), List.of(), List.of(lines)), run("feb", january));
         assertEquals(List.of("jan", "feb", "mar"), earlier.contents());

@@ -44,8 +44,9 @@ class TableRowMarksTest {
     }
 
     private ObjectNode add(String item, String answer) {
-        var run = (ObjectNode) json("{'phase': 'Completed', 'subtask': 's', 'sources': {'status': 'found', 'content': '%s'}}"
-                .formatted(item));
+        var run = (ObjectNode) json(
+                "{'phase': 'Completed', 'subtask': 's', 'sources': {'status': 'found', 'content': '%s'}}"
+                        .formatted(item));
         runs.add(run.put("item", item).put("result", answer.replace('\'', '"')));
         return run;
     }
@@ -110,7 +111,8 @@ class TableRowMarksTest {
             add("undated" + month, "{'seller': 'Landlord', 'total': 850.5}").put("subtask", "undated");
         }
         for (var name : List.of("Ada", "Alan")) {
-            add(name, "{'name': '%s', 'date': '2024-03-31', 'gross': 3100, 'tax': 600.5, 'net': 2499.5}".formatted(name))
+            add(name,
+                    "{'name': '%s', 'date': '2024-03-31', 'gross': 3100, 'tax': 600.5, 'net': 2499.5}".formatted(name))
                     .put("subtask", "payslips");
         }
 
@@ -165,7 +167,8 @@ class TableRowMarksTest {
         schemas.put("s", AnswerSchema.ofRecords(json("{'type': 'object'}")));
         add("stack.pdf", "{'records': [%s, %s, %s]}".formatted(BILL, other(500), BILL));
 
-        assertEquals(List.of("stack.pdf to check: records[2].seller: it is probably the same document as record 1 of stack.pdf"),
+        assertEquals(List
+                .of("stack.pdf to check: records[2].seller: it is probably the same document as record 1 of stack.pdf"),
                 marks());
     }
 
@@ -216,8 +219,9 @@ class TableRowMarksTest {
     @Test
     void aCreditTakesThePlaceOfADebitButALineWithNeitherIsToCheck() {
         add("a.pdf", IntStream.range(0, 44)
-                .mapToObj(at -> "{'balance': %d, 'debit': %s, 'credit': %s}".formatted(900 + at, at < 40 ? at + 1 : null,
-                        at > 40 ? at : null))
+                .mapToObj(
+                        at -> "{'balance': %d, 'debit': %s, 'credit': %s}".formatted(900 + at, at < 40 ? at + 1 : null,
+                                at > 40 ? at : null))
                 .collect(Collectors.joining(",", "{'lines': [", "]}")));
 
         assertEquals(List.of("a.pdf to check: lines[40].debit" + EMPTY), marks());
@@ -236,8 +240,9 @@ class TableRowMarksTest {
     @CsvSource({"/0/price, 0", "/0/count, 1"})
     void aSharedAmountIsNoLongerInDoubtOnceTheOtherFieldIsCorrected(String corrected, int expected) {
         var run = add("a.pdf", "[{'count': 2, 'price': 20, 'amount': 20}]");
-        RunMarks.change(run, sources -> RunMarks.addDoubt(sources.withObjectProperty("values").withObjectProperty("/0/amount"),
-                "its row (line 2) has it only once, and [0].price has it too"));
+        RunMarks.change(run,
+                sources -> RunMarks.addDoubt(sources.withObjectProperty("values").withObjectProperty("/0/amount"),
+                        "its row (line 2) has it only once, and [0].price has it too"));
 
         edit(run, new Edit.Correct(0, corrected, json("[10]").path(0)));
 

@@ -1,5 +1,9 @@
 package io.claudeflow.swarm.jobs.table.sums;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.client.kube.KubeObject;
@@ -14,17 +18,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 class GivenRulesTest {
-    private static final JsonNode SCHEMA = Answers.read("""
-            {'properties': {'payer': {'type': 'string'}, 'net': {'type': ['number', 'null']}, 'Net (EUR)': {'type': 'number'},
-             'sub-total': {'type': 'number'}, 'sales tax': {'type': 'number'}, 'sum': {'type': 'integer'}, 'total': {'type': 'number'},
-             'fees': {'type': 'array', 'items': {'type': 'number'}},
-             'lines': {'type': 'array', 'items': {'properties': {'price': {'type': 'number'}, 'amount': {'type': 'number'}}}}}}
-            """.replace('\'', '"'));
+    private static final JsonNode SCHEMA = Answers
+            .read("""
+                    {'properties': {'payer': {'type': 'string'}, 'net': {'type': ['number', 'null']}, 'Net (EUR)': {'type': 'number'},
+                     'sub-total': {'type': 'number'}, 'sales tax': {'type': 'number'}, 'sum': {'type': 'integer'}, 'total': {'type': 'number'},
+                     'fees': {'type': 'array', 'items': {'type': 'number'}},
+                     'lines': {'type': 'array', 'items': {'properties': {'price': {'type': 'number'}, 'amount': {'type': 'number'}}}}}}
+                    """
+                    .replace('\'', '"'));
 
     private static TableRules stated(String rule, JsonNode schema) {
         return GivenRules.checked(List.of(rule), List.of(), schema);

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.jobs.table.sums;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.jobs.table.sums.TableSums.Breach;
@@ -16,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** The JSON of the answers has single quotation marks. */
 class TableSumsTest {
@@ -125,10 +125,12 @@ class TableSumsTest {
 
     @Test
     void zerosConstantsAndTheQuantityOneShowNoRule() {
-        assertEquals(List.of(), found("{'net': 252.1, 'tax': 0, 'total': 252.1}", "{'net': 46.68, 'tax': 0, 'total': 46.68}"));
+        assertEquals(List.of(),
+                found("{'net': 252.1, 'tax': 0, 'total': 252.1}", "{'net': 46.68, 'tax': 0, 'total': 46.68}"));
         assertEquals(List.of(), found(Collections.nCopies(50, "{'a': 1, 'b': 19, 'c': 20}").toArray(String[]::new)));
-        assertEquals(List.of(LINES), found(Stream.of("12.34, 'amount': 12.34}, {'at': 2, 'count': 1, 'price': 5.67, 'amount': 5.67}], 'net': 18.01",
-                "88.1, 'amount': 88.1}, {'at': 2, 'count': 1, 'price': 1.11, 'amount': 1.11}], 'net': 89.21")
+        assertEquals(List.of(LINES), found(Stream
+                .of("12.34, 'amount': 12.34}, {'at': 2, 'count': 1, 'price': 5.67, 'amount': 5.67}], 'net': 18.01",
+                        "88.1, 'amount': 88.1}, {'at': 2, 'count': 1, 'price': 1.11, 'amount': 1.11}], 'net': 89.21")
                 .map(rest -> "{'lines': [{'at': 1, 'count': 1, 'price': " + rest + "}")
                 .toArray(String[]::new)));
     }
@@ -143,7 +145,8 @@ class TableSumsTest {
 
     @Test
     void linesMayAddUpToTheNetAmountOrToTheTotal() {
-        var sums = sampled(List.of(invoice("252.1", "47.9", "300", "129.6 122.5"), invoice("46.68", "9.34", "56.02", "45.93 0.75")));
+        var sums = sampled(List.of(invoice("252.1", "47.9", "300", "129.6 122.5"),
+                invoice("46.68", "9.34", "56.02", "45.93 0.75")));
         sums.choose(TableRules.NONE, TableRules.NONE, true);
 
         assertEquals(List.of(), reasons(sums, invoice("41.42", "2.48", "43.9", "23 20.9"), ""));
@@ -295,7 +298,8 @@ class TableSumsTest {
 
     @Test
     void aDroppedRuleDoesNotComeBackInAnyFormUntilItIsStated() {
-        var answers = List.of(invoice("252.1", "47.9", "300", "129.6 122.5"), invoice("46.68", "9.34", "56.02", "45.93 0.75"));
+        var answers = List.of(invoice("252.1", "47.9", "300", "129.6 122.5"),
+                invoice("46.68", "9.34", "56.02", "45.93 0.75"));
         var first = sampled(answers).choose(TableRules.NONE, TableRules.NONE, true);
         var drop = List.of("net = sum(lines.amount)");
 
