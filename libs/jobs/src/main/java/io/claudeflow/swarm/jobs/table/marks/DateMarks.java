@@ -5,14 +5,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.documents.source.DateOrder;
 import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
-/** Removes the mark of a date such as 06/10/2026 if the table's other dates all have the order in which the model has read it. */
+/** Removes the mark of a date such as 06/10/2026 if the table's other dates have the order in which the model has read it. */
 public final class DateMarks {
+    /** An order is clear if it is more than this many times as frequent as the other one, so that one foreign receipt does not unsettle a large table. */
+    private static final int CLEAR_RATIO = 20;
+
     private DateMarks() {}
 
     /** Call it after the corrections, because a date that a person has confirmed or corrected shows the order too. */
@@ -23,10 +26,10 @@ public final class DateMarks {
         if (open.length == 0) {
             return;
         }
-        var shown = new HashSet<DateOrder>();
+        var shown = new HashMap<DateOrder, Integer>();
         runs.forEach(run -> forEachDate(run, (facts, order) -> {
             if (facts.path("found").asBoolean()) {
-                shown.add(order);
+                shown.merge(order, 1, Integer::sum);
             }
         }));
         for (int at : open) {
@@ -40,11 +43,13 @@ public final class DateMarks {
         return facts.path("doubt").asText().equals(DateOrder.OPEN);
     }
 
-    private static void settle(ObjectNode facts, DateOrder order, Set<DateOrder> shown) {
-        if (!isOpen(facts) || shown.contains(order) == shown.contains(order.opposite())) {
+    private static void settle(ObjectNode facts, DateOrder order, Map<DateOrder, Integer> shown) {
+        int same = shown.getOrDefault(order, 0);
+        int opposite = shown.getOrDefault(order.opposite(), 0);
+        if (!isOpen(facts) || Math.max(same, opposite) <= CLEAR_RATIO * Math.min(same, opposite)) {
             return;
         }
-        if (shown.contains(order)) {
+        if (same > opposite) {
             facts.put("found", true).remove("doubt");
         } else {
             facts.put("doubt",

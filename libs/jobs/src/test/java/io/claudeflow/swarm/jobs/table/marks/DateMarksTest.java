@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.documents.source.DateOrder;
 import io.claudeflow.swarm.jobs.table.runs.StoredRuns;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DateMarksTest {
@@ -35,6 +36,19 @@ class DateMarksTest {
     void anotherRowSettlesTheOrder() {
         assertEquals(List.of("to check: due: the other dates of the table have the day first", ""),
                 warningsOfJuneAndOctober(run("25/10/2026", "2026-10-25", false)));
+    }
+
+    @Test
+    void oneForeignDateAmongManyDoesNotUnsettleTheOrder() {
+        assertEquals(List.of(OPEN, OPEN), warningsWithOneForeignDate(20));
+        assertEquals(List.of("to check: due: the other dates of the table have the day first", ""),
+                warningsWithOneForeignDate(21));
+    }
+
+    private static List<String> warningsWithOneForeignDate(int others) {
+        return warningsOfJuneAndOctober(IntStream.rangeClosed(0, others)
+                .mapToObj(row -> run(row == 0 ? "10/25/2026" : "25/10/2026", "2026-10-25", false))
+                .toArray(JsonNode[]::new));
     }
 
     @Test
