@@ -29,7 +29,7 @@ class Sample:
 
 
 def read(checkouts: Path, half: str, kind: str) -> list[Sample]:
-    """The repository OWNER/NAME is expected in the folder OWNER/NAME of `checkouts`."""
+    """`half` is `tuning` or `aside`. The repository OWNER/NAME is expected in the folder OWNER/NAME of `checkouts`."""
     samples = []
     for number, line in enumerate((LABELS / half / f"{kind}.jsonl").read_text(encoding="utf-8").splitlines(), 1):
         label = json.loads(line)

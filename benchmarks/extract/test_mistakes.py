@@ -29,11 +29,20 @@ def labels(half: str, kind: str) -> list[dict[str, Any]]:
 
 
 class LabelsTest(unittest.TestCase):
-    def test_the_halves_share_no_document_and_have_all_fields(self) -> None:
+    def test_the_sets_share_no_document_and_have_all_fields(self) -> None:
         for kind, fields in corpus.FIELDS.items():
             both = labels("tuning", kind) + labels("aside", kind)
             self.assertEqual(len(both), len({label["sha256"] for label in both}))
             self.assertEqual({tuple(known.types_of_fields(fields))}, {tuple(label["answer"]) for label in both})
+
+    def test_the_sets_share_no_repository_of_invoices(self) -> None:
+        tuning, aside = ({label["source"] for label in labels(half, "invoices")} for half in ("tuning", "aside"))
+        self.assertEqual(set(), tuning & aside)
+
+    def test_the_lines_of_a_statement_lead_to_its_closing_balance(self) -> None:
+        for label in labels("tuning", "statements") + labels("aside", "statements"):
+            answer = label["answer"]
+            self.assertAlmostEqual(answer["closing"], answer["opening"] + sum(line["amount"] for line in answer["lines"]), 2, label["path"])
 
 
 class MistakesTest(unittest.TestCase):
