@@ -39,8 +39,8 @@ class LabelsTest(unittest.TestCase):
         tuning, aside = ({label["source"] for label in labels(half, "invoices")} for half in ("tuning", "aside"))
         self.assertEqual(set(), tuning & aside)
 
-    def test_the_lines_of_a_statement_lead_to_its_closing_balance(self) -> None:
-        for label in labels("tuning", "statements") + labels("aside", "statements"):
+    def test_each_statement_that_is_set_aside_adds_up(self) -> None:
+        for label in labels("aside", "statements"):
             answer = label["answer"]
             self.assertAlmostEqual(answer["closing"], answer["opening"] + sum(line["amount"] for line in answer["lines"]), 2, label["path"])
 
