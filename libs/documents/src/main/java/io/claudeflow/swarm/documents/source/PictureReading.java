@@ -26,6 +26,7 @@ final class PictureReading {
     private static final int CHARS_PER_DIFFERENCE = 4;
     /** A text with more digits than one in so many characters is a code. */
     private static final int CHARS_PER_DIGIT = 3;
+    private static final int MIN_NAME_CHARS = 16;
     private static final int MIN_DESCRIPTION_CHARS = 7;
     private static final int MIN_NUMBER_CHARS = 3;
     private static final int CENT_DIGITS = 2;
@@ -50,23 +51,26 @@ final class PictureReading {
     }
 
     /**
-     * Finds a name in which the recognition has only confused characters that look alike. The description of an element is small print, so it may
-     * also differ in an accent or a letter. A code has to be exact.
+     * Finds a name or a description that the recognition has slightly misread. It may confuse characters that look alike, and in a text of several
+     * words it may get one letter wrong. A code has to be exact.
      */
     Optional<Hits.Hit> lookAlike(AnswerValues.Value value) {
         boolean isName = value.element().isEmpty();
+        int least = isName ? MIN_NAME_CHARS : MIN_DESCRIPTION_CHARS;
         return text(value).filter(
                 text -> isName ? digits(text).isEmpty() : CHARS_PER_DIGIT * digits(text).length() <= text.length())
                 .flatMap(wanted -> phrases(wanted, 1)
                         .filter(one -> shapes(one.folded()).equals(shapes(wanted))
-                                || !isName && differInOneLetter(wanted, one.folded()))
+                                || wanted.length() >= least && differInOneLetter(wanted, one))
                         .min(Comparator.comparingInt(one -> Math.abs(one.folded().length() - wanted.length()))))
                 .map(one -> new Hits.Hit(one.section(), one.section().line(one.start()), one.start(), one.end()));
     }
 
-    private static boolean differInOneLetter(String wanted, String read) {
-        return wanted.length() >= MIN_DESCRIPTION_CHARS && digits(wanted).equals(digits(read))
-                && EditDistance.between(shapes(wanted), shapes(read)) == 1;
+    /** In a mail address, one wrong letter makes the whole value useless. */
+    private static boolean differInOneLetter(String wanted, Phrase read) {
+        return digits(wanted).equals(digits(read.folded()))
+                && EditDistance.between(shapes(wanted), shapes(read.folded())) == 1 && read.text().contains(" ")
+                && !read.text().contains("@");
     }
 
     private static String digits(String text) {

@@ -30,7 +30,7 @@ class PictureReadingTest {
             "18.40"                  | 13.40
             "2026-09-29"             | 24 Sep 2026
             "2025-01-02"             | 24 Sep 2026
-            "Gullwing Stationery Ltd" | '"GULLW1NG STATI0NERSLTD"'
+            "Gullwing Stationary Ltd" | '"GULLW1NG STATI0NERSLTD"'
             "AB-0417"                | '"AB-O417"'
             777.77                   |
             7                        |
@@ -82,6 +82,18 @@ class PictureReadingTest {
             throws JsonProcessingException {
         var lookup = lookUp("[{\"text\": \"" + description + "\"}]", Passage.ofRecognized("", 0, read));
         assertEquals(found, lookup.missing().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Gullwing Hardware Ltd   | GULLWING HARDWÀRE LTD   | true
+            Gullwing Hardware Ltd   | GULLWING HARDWARE LTO   | true
+            Gullwing Hardware Ltd   | GULLWING SOFTWARE LTD   | false
+            Meier GmbH              | MAIER GMBH              | false
+            sales@gullwing.example  | sales @gullwinq.example | false
+            """)
+    void aLongNameMayDifferInOneLetter(String name, String read, boolean found) throws JsonProcessingException {
+        assertEquals(found, lookUp('"' + name + '"', Passage.ofRecognized("", 0, read)).missing().isEmpty());
     }
 
     private static Lookup lookUp(String value, Passage passage) throws JsonProcessingException {
