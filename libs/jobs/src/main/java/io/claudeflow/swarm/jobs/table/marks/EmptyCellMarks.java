@@ -86,8 +86,9 @@ public final class EmptyCellMarks {
      *
      * @param schemas by their subtasks
      * @param earlier the answers that only the workbook has
+     * @param sums a cell without which a sum adds up gets no mark
      */
-    public static void add(List<JsonNode> runs, Map<String, JsonNode> schemas, List<EarlierAnswer> earlier) {
+    public static void add(List<JsonNode> runs, Map<String, JsonNode> schemas, List<EarlierAnswer> earlier, SumMarks sums) {
         var bySubtask = new HashMap<String, Columns>();
         for (var run : runs) {
             TableRow.ofRun(run, schemas)
@@ -108,6 +109,7 @@ public final class EmptyCellMarks {
             var columns = bySubtask.getOrDefault(subtask, new Columns());
             TableRow.ofRun(run, schemas)
                     .forEach(row -> find(row, columns, expected.getOrDefault(subtask, List.of()), run, empty));
+            empty.removeAll(empty.isEmpty() ? Set.of() : sums.rightlyEmpty().apply(run));
             if (!empty.isEmpty()) {
                 RunMarks.change(run, sources -> empty.forEach(pointer -> RunMarks
                         .addDoubt(sources.withObjectProperty("values").withObjectProperty(pointer), EMPTY)));

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,9 +31,10 @@ import java.util.stream.Stream;
  * @param kept all rules, for a workbook to keep
  * @param applied the rules with which the rows were checked
  * @param hasNumbers whether the table has the fields for a sum, and is one whose values are checked
+ * @param rightlyEmpty returns the JSON pointers of a run's empty fields without which a rule holds
  */
-public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers) {
-    public static final SumMarks NONE = new SumMarks(TableRules.NONE, TableRules.NONE, false);
+public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers, Function<JsonNode, Set<String>> rightlyEmpty) {
+    public static final SumMarks NONE = new SumMarks(TableRules.NONE, TableRules.NONE, false, _ -> Set.of());
 
     /**
      * What the check of the sums needs beside the runs.
@@ -62,7 +64,7 @@ public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers) 
         if (!sums.applied().equals(TableRules.NONE)) {
             mark(runs, sums, context, warnings);
         }
-        return new SumMarks(kept, sums.applied(), hasSources && sums.hasNumbers());
+        return new SumMarks(kept, sums.applied(), hasSources && sums.hasNumbers(), run -> sums.rightlyEmpty(answer(run)));
     }
 
     /** Returns a sample from all parts of a list. */

@@ -146,7 +146,7 @@ public final class TaskCorrections {
                 earlier, StoredTexts.in(memory), stored::of), warnings);
         DuplicateMarks.add(runs, stored::of);
         SimilarRowMarks.add(runs, results.schemas(), earlier, stored::of);
-        EmptyCellMarks.add(runs, results.schemas(), earlier.answers());
+        EmptyCellMarks.add(runs, results.schemas(), earlier.answers(), sums);
         return results.with(sums);
     }
 

@@ -73,6 +73,8 @@ final class Figures {
                 pointers.put(name, pointer);
                 fields.add(name, scope);
             }
+        } else if (value.isNull()) {
+            pointers.put(name, pointer);
         }
     }
 
@@ -87,7 +89,7 @@ final class Figures {
         return own != null || parent == null ? own : parent.value(name);
     }
 
-    /** Returns the JSON pointer of that value. */
+    /** Returns the JSON pointer of that number or null. */
     Optional<String> pointer(String name) {
         return Optional.ofNullable(pointers.get(name))
                 .or(() -> parent == null ? Optional.empty() : parent.pointer(name));

@@ -8,8 +8,10 @@ import io.claudeflow.swarm.jobs.table.sums.RuleCheck.Outcome;
 import io.claudeflow.swarm.tables.book.TableRules;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The rules of one table, and the places where an answer breaks them. It gets a sample of the answers first, and then checks each answer. */
@@ -147,6 +149,27 @@ public final class TableSums {
         return breaches;
     }
 
+    /** Returns the JSON pointers of the empty fields without which a chosen rule holds, such as the tax of an invoice whose net amount is its total. */
+    public Set<String> rightlyEmpty(JsonNode answer) {
+        var pointers = new HashSet<String>();
+        for (var record : Figures.of(answer, hasRecords, new NumberFields())) {
+            Stream.concat(stated.stream(), found.stream())
+                    .forEach(check -> check.in(record)
+                            .stream()
+                            .filter(Outcome::holds)
+                            .forEach(outcome -> emptyFields(check, outcome.figures()).forEach(pointers::add)));
+        }
+        return pointers;
+    }
+
+    private static Stream<String> emptyFields(RuleCheck check, Figures figures) {
+        return check.rule()
+                .all(Field.class)
+                .stream()
+                .filter(field -> figures.value(field.name()) == null)
+                .flatMap(field -> figures.pointer(field.name()).stream());
+    }
+
     private static Stream<Outcome> unexplained(RuleCheck check, Figures record, Explanation explanation) {
         return check.in(record).stream().filter(outcome -> !outcome.holds() && !explanation.explains(check, outcome));
     }
@@ -160,6 +183,7 @@ public final class TableSums {
 
     private static Breach breach(RuleCheck check, Outcome outcome) {
         var pointers = Stream.concat(check.result().stream(), check.rule().all(Field.class).stream())
+                .filter(field -> outcome.figures().value(field.name()) != null)
                 .flatMap(field -> outcome.figures().pointer(field.name()).stream())
                 .distinct()
                 .toList();

@@ -75,7 +75,7 @@ class TableRowMarksTest {
         stored.addAll(runs);
         SimilarRowMarks.add(stored, schemas, new EarlierWorkbook(List.of(), earlier, TableRules.NONE, order),
                 content -> corrections.getOrDefault(content, List.of()));
-        EmptyCellMarks.add(stored, schemas, earlier);
+        EmptyCellMarks.add(stored, schemas, earlier, SumMarks.NONE);
         return stored.stream()
                 .filter(run -> run.at("/sources/status").asText().equals("toCheck"))
                 .map(run -> run.path("item").asText() + " " + run.at("/warnings/0").asText())

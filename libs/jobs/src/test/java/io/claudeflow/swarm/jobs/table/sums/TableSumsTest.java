@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,6 +71,15 @@ class TableSumsTest {
         sums.choose(stated(rule), TableRules.NONE, false);
         assertEquals(List.of(rule), sums.applied().stated());
         return sums.breaches(json(answer), text);
+    }
+
+    @Test
+    void anEmptyTaxIsRightOnlyIfTheSumAddsUpWithoutIt() {
+        var sums = sampled(List.of("{'net': 100, 'tax': 19, 'total': 119}"));
+        sums.choose(stated("net + tax = total"), TableRules.NONE, false);
+        assertEquals(Set.of("/tax"), sums.rightlyEmpty(json("{'net': 100, 'tax': null, 'total': 100}")));
+        assertEquals(Set.of(), sums.rightlyEmpty(json("{'net': 100, 'tax': null, 'total': 119}")));
+        assertEquals(Set.of(), sums.rightlyEmpty(json("{'net': null, 'tax': null, 'total': 119}")));
     }
 
     private static String invoice(String net, String tax, String total, String amounts) {
