@@ -1,6 +1,6 @@
 package io.claudeflow.swarm.agent.recognition;
 
-import io.claudeflow.swarm.documents.DocumentPicture;
+import io.claudeflow.swarm.documents.DocumentImage;
 import io.claudeflow.swarm.mesh.agent.WaitMessage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -50,7 +50,7 @@ public final class ItemPictures implements AutoCloseable {
     }
 
     /** Begins to read those of the pictures that it has not begun yet, and returns at once. */
-    public void begin(List<DocumentPicture> pictures) {
+    public void begin(List<DocumentImage> pictures) {
         Queue<Runnable> work = new ConcurrentLinkedQueue<>();
         for (var picture : pictures) {
             Promise<PictureText> text = Promise.promise();
@@ -71,7 +71,7 @@ public final class ItemPictures implements AutoCloseable {
      * Waits for the texts of the pictures, and returns them by the indexes of their passages. After the step's timeout, the remaining pictures are
      * unread. Throws CancellationException if the step is stopped in another way, so that its next attempt reads them.
      */
-    public Map<Integer, PictureText> read(List<DocumentPicture> pictures) {
+    public Map<Integer, PictureText> read(List<DocumentImage> pictures) {
         begin(pictures);
         var open = pictures.stream().map(picture -> Objects.requireNonNull(texts.get(picture.passage()))).toList();
         await(open);

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.agent.recognition;
 import io.claudeflow.swarm.agent.artifact.ArchiveClient;
 import io.claudeflow.swarm.agent.artifact.ArtifactStore;
 import io.claudeflow.swarm.agent.output.RunOutput;
-import io.claudeflow.swarm.documents.DocumentPicture;
+import io.claudeflow.swarm.documents.DocumentImage;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
@@ -45,7 +45,7 @@ public record PictureReader(Services services, String taskUid, boolean keeps, bo
     public record Services(@Nullable TextRecognizer neural, RecognitionQueue queue, ArtifactStore memory) {}
 
     /** It never fails. The secrets of the task are masked in the text. */
-    PictureText read(DocumentPicture picture, BooleanSupplier wanted) {
+    PictureText read(DocumentImage picture, BooleanSupplier wanted) {
         var neural = services.neural();
         if (neural == null) {
             return NO_SERVICE;

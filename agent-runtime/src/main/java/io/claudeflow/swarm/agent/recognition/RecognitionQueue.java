@@ -43,7 +43,7 @@ public final class RecognitionQueue {
     private final LruCache<String, Outage> outages = new LruCache<>(MAX_TASKS);
 
     /** Renders a picture. */
-    interface Picture {
+    interface Rendering {
         byte[] render() throws IOException;
     }
 
@@ -65,7 +65,7 @@ public final class RecognitionQueue {
      * Throws a SwarmException that says why the service has not read the picture, an IOException if the picture cannot be rendered, or
      * CancellationException once it is no longer wanted.
      */
-    Recognition recognize(Caller caller, Picture picture) throws IOException {
+    Recognition recognize(Caller caller, Rendering picture) throws IOException {
         var outage = outages.get(caller.taskUid(), Outage::new);
         Polling.until(caller.wanted(), millis -> turns.tryAcquire(millis, TimeUnit.MILLISECONDS));
         try {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.agent.artifact.ArtifactStore;
 import io.claudeflow.swarm.agent.output.RunOutput;
-import io.claudeflow.swarm.documents.DocumentPicture;
+import io.claudeflow.swarm.documents.DocumentImage;
 import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -62,7 +62,7 @@ class PictureReaderTest {
         golden = Files.readString(Path.of("src/test/resources/golden/recognition-1.json")).strip();
     }
 
-    private List<DocumentPicture> pictures(String name) throws IOException {
+    private List<DocumentImage> pictures(String name) throws IOException {
         return documents.pictures(name, FileVersion.of(PIXEL), new DocumentReader.Options(false, false, 0));
     }
 

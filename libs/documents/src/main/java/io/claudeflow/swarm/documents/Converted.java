@@ -69,17 +69,17 @@ final class Converted implements Closeable {
     }
 
     /** @param name that of the item's own file */
-    List<DocumentPicture> pictures(String name) {
-        var sources = new HashMap<Conversion.Span, DocumentPicture.Source>();
-        var pictures = new ArrayList<DocumentPicture>();
+    List<DocumentImage> pictures(String name) {
+        var sources = new HashMap<Conversion.Span, DocumentImage.Source>();
+        var pictures = new ArrayList<DocumentImage>();
         for (int at = 0; at < reply.sections().size(); at++) {
             var section = reply.sections().get(at);
             var inset = section.inset();
             var span = inset == null ? section.source() : inset.source();
             if (span != null) {
                 var kind = inset != null ? inset.kind() : section.picture() ? PictureKind.SCAN : PictureKind.BACKGROUND;
-                pictures.add(new DocumentPicture(at, section.file(), section.page(), kind, sources.computeIfAbsent(span,
-                        _ -> new DocumentPicture.Source(section.file().isEmpty() ? name : section.file(), part(span),
+                pictures.add(new DocumentImage(at, section.file(), section.page(), kind, sources.computeIfAbsent(span,
+                        _ -> new DocumentImage.Source(section.file().isEmpty() ? name : section.file(), part(span),
                                 null))));
             }
         }

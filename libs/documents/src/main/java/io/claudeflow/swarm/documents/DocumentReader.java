@@ -112,13 +112,13 @@ public final class DocumentReader implements Closeable {
     }
 
     /** Lists the pictures of the {@link #passages} whose text can be recognised. It renders nothing, and holds no memory. */
-    public List<DocumentPicture> pictures(String name, FileVersion file, Options options) throws IOException {
+    public List<DocumentImage> pictures(String name, FileVersion file, Options options) throws IOException {
         var kind = DocumentKind.of(name, file);
         if (isSinglePicture(kind, file)) {
             var prepared = conversions
                     .get(new Input(new Conversion.Request(Conversion.Job.PICTURE, name, List.of()), file));
-            return List.of(new DocumentPicture(0, "", 0, PictureKind.SCAN,
-                    new DocumentPicture.Source(name, file, prepared == null ? null : prepared.file())));
+            return List.of(new DocumentImage(0, "", 0, PictureKind.SCAN,
+                    new DocumentImage.Source(name, file, prepared == null ? null : prepared.file())));
         }
         return isPlain(kind, file, options) ? List.of() : convert(Conversion.Job.SECTIONS, name, file).pictures(name);
     }

@@ -25,7 +25,7 @@ final class LineReader {
         this.characters = characters;
     }
 
-    Reading read(GreyPicture picture, Box box) {
+    Reading read(GreyImage picture, Box box) {
         int length = Math.clamp(Math.round(ModelType.LINE_HEIGHT * box.width() / box.height() / STEP),
                 MIN_STEPS, MAX_STEPS);
         var steps = new ArrayList<LineSteps.Step>();
@@ -40,7 +40,7 @@ final class LineReader {
     }
 
     /** Runs the model on {@code count} of the box's {@code length} steps. */
-    private List<LineSteps.Step> window(GreyPicture picture, Box box, int length, int from, int count) {
+    private List<LineSteps.Step> window(GreyImage picture, Box box, int length, int from, int count) {
         double middle = box.width() * ((from + count / 2.0) / length - 0.5);
         var part = new Box(box.xAt(middle, 0), box.yAt(middle, 0), box.width() * count / length, box.height(),
                 box.angle());

@@ -7,7 +7,7 @@ public interface PictureDecoder {
      *
      * @param step the picture has every {@code step}th pixel of every {@code step}th row of the file
      */
-    record Decoded(GreyPicture picture, int width, int height, int step) {}
+    record Decoded(GreyImage picture, int width, int height, int step) {}
 
     /** Blocks. Throws UnreadablePicture. */
     Decoded decode(byte[] file);

@@ -29,7 +29,7 @@ final class TextDetector {
     }
 
     /** Returns the areas in the picture's coordinates. */
-    TextAreas find(GreyPicture picture) {
+    TextAreas find(GreyImage picture) {
         var content = picture.content();
         if (content.width() == 0) {
             return new TextAreas(0, List.of());
@@ -56,7 +56,7 @@ final class TextDetector {
         return boxes.stream().mapToDouble(Box::height).sorted().skip(boxes.size() / 4).findFirst().orElse(0);
     }
 
-    private TextAreas find(GreyPicture picture, Box part, double scale) {
+    private TextAreas find(GreyImage picture, Box part, double scale) {
         int columns = GRID * (int) Math.ceil((part.width() * scale + 2 * MARGIN) / GRID);
         int rows = GRID * (int) Math.ceil((part.height() * scale + 2 * MARGIN) / GRID);
         var view = new Box(part.x(), part.y(), columns / scale, rows / scale, part.angle());

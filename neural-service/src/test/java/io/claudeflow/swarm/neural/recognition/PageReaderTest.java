@@ -21,7 +21,7 @@ class PageReaderTest {
             return Tensor.of("y", output, 1, steps, 3);
         });
         var page = new PageReader("model", new LineReader(model, List.of("", "a", " ")),
-                new PictureDecoder.Decoded(new GreyPicture(new byte[100 * 100], 100, 100), 100, 100, 1));
+                new PictureDecoder.Decoded(new GreyImage(new byte[100 * 100], 100, 100), 100, 100, 1));
 
         var read = page.read(
                 new TextAreas(0, IntStream.range(1, 4).mapToObj(row -> new Box(50, 25 * row, 20, 20, 0)).toList()));

@@ -90,13 +90,15 @@ class AutomaticPhotosIT {
     @Test
     @EnabledIfEnvironmentVariable(named = PhotoScenarios.MODELS, matches = ".+", disabledReason = PhotoScenarios.NO_MODELS)
     void aStoredSwarmWithoutTheServiceGetsItUnlessTheUserHasTurnedItOff() {
-        var shell = terminal.with("""
-                export SWARM_RECOGNITION_MODELS=models
-                store() {
-                  %s --kubeconfig swarm/local/kubeconfig patch swarmcluster small --type merge -p '{"spec": {"neural": {"textRecognition": '$1'}}}'
-                  swarm down
-                }
-                """.formatted(Place.kubectl()));
+        var shell = terminal
+                .with("""
+                        export SWARM_RECOGNITION_MODELS=models
+                        store() {
+                          %s --kubeconfig swarm/local/kubeconfig patch swarmcluster small --type merge -p '{"spec": {"neural": {"textRecognition": '$1'}}}'
+                          swarm down
+                        }
+                        """
+                        .formatted(Place.kubectl()));
         shell.ok("ln -s \"$" + PhotoScenarios.MODELS + "\" models; extract text.pdf; store false");
 
         shell.ok("extract photo.jpg; store null").says("spec.neural.textRecognition", "1 of 1 row is not checked");

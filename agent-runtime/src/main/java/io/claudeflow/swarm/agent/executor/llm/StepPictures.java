@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.agent.recognition.ItemPictures;
 import io.claudeflow.swarm.agent.recognition.PictureText;
 import io.claudeflow.swarm.agent.recognition.RecognizedDocument;
-import io.claudeflow.swarm.documents.DocumentPicture;
+import io.claudeflow.swarm.documents.DocumentImage;
 import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.PictureKind;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param isPdf whether the item's own file is a PDF
  * @param takesPdf whether the provider gets such a PDF itself, with the pictures within its text
  */
-record StepPictures(List<DocumentPicture> all, Reader reader, boolean isPdf, boolean takesPdf) {
+record StepPictures(List<DocumentImage> all, Reader reader, boolean isPdf, boolean takesPdf) {
     /** Of a long document, the pictures within text are read on this many pages at its beginning, and as many at its end. */
     private static final int PAGES_AT_EACH_END = 2;
     /** A shorter text in a letterhead is a name or a slogan. */
@@ -32,10 +32,10 @@ record StepPictures(List<DocumentPicture> all, Reader reader, boolean isPdf, boo
 
     /** Waits for the texts of pictures, as {@link ItemPictures#read} does. */
     interface Reader {
-        Map<Integer, PictureText> read(List<DocumentPicture> pictures);
+        Map<Integer, PictureText> read(List<DocumentImage> pictures);
     }
 
-    List<DocumentPicture> scans() {
+    List<DocumentImage> scans() {
         return all.stream().filter(picture -> picture.kind() == PictureKind.SCAN).toList();
     }
 
@@ -83,7 +83,7 @@ record StepPictures(List<DocumentPicture> all, Reader reader, boolean isPdf, boo
         return Optional.empty();
     }
 
-    private List<DocumentPicture> insets(Predicate<PictureKind> wanted) {
+    private List<DocumentImage> insets(Predicate<PictureKind> wanted) {
         var insets = all.stream().filter(picture -> wanted.test(picture.kind())).toList();
         return Stream
                 .concat(insets.stream().limit(PAGES_AT_EACH_END),

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.agent.recognition.PictureText;
 import io.claudeflow.swarm.agent.recognition.RecognizedDocument;
-import io.claudeflow.swarm.documents.DocumentPicture;
+import io.claudeflow.swarm.documents.DocumentImage;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.PictureKind;
 import io.claudeflow.swarm.kit.bus.Json;
@@ -31,14 +31,14 @@ class StepPicturesTest {
 
     /** Each kind is on a page of its own. */
     private StepPictures ofPdf(String file, boolean takesPdf, PictureKind... kinds) {
-        var source = new DocumentPicture.Source("a.pdf", FileVersion.of(new byte[0]), null);
+        var source = new DocumentImage.Source("a.pdf", FileVersion.of(new byte[0]), null);
         return new StepPictures(
                 IntStream.range(0, kinds.length)
-                        .mapToObj(at -> new DocumentPicture(at, file, at + 1, kinds[at], source))
+                        .mapToObj(at -> new DocumentImage(at, file, at + 1, kinds[at], source))
                         .toList(),
                 pictures -> {
                     pictures.forEach(picture -> readPages.add(picture.page()));
-                    return pictures.stream().collect(Collectors.toMap(DocumentPicture::passage, _ -> FOOTER));
+                    return pictures.stream().collect(Collectors.toMap(DocumentImage::passage, _ -> FOOTER));
                 }, true, takesPdf);
     }
 

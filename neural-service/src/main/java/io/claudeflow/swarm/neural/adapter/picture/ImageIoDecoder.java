@@ -2,7 +2,7 @@ package io.claudeflow.swarm.neural.adapter.picture;
 
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.neural.RecognitionApi;
-import io.claudeflow.swarm.neural.recognition.GreyPicture;
+import io.claudeflow.swarm.neural.recognition.GreyImage;
 import io.claudeflow.swarm.neural.recognition.PictureDecoder;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
@@ -81,12 +81,12 @@ public final class ImageIoDecoder implements PictureDecoder {
     }
 
     /** Transparent areas become white. */
-    private static GreyPicture grey(BufferedImage picture) {
+    private static GreyImage grey(BufferedImage picture) {
         var grey = new BufferedImage(picture.getWidth(), picture.getHeight(), BufferedImage.TYPE_BYTE_GRAY);
         var canvas = grey.createGraphics();
         var _ = canvas.drawImage(picture, 0, 0, Color.WHITE, null);
         canvas.dispose();
-        return new GreyPicture(((DataBufferByte) grey.getRaster().getDataBuffer()).getData(), grey.getWidth(),
+        return new GreyImage(((DataBufferByte) grey.getRaster().getDataBuffer()).getData(), grey.getWidth(),
                 grey.getHeight());
     }
 }

@@ -88,7 +88,8 @@ public final class EmptyCellMarks {
      * @param earlier the answers that only the workbook has
      * @param sums a cell without which a sum adds up gets no mark
      */
-    public static void add(List<JsonNode> runs, Map<String, JsonNode> schemas, List<EarlierAnswer> earlier, SumMarks sums) {
+    public static void add(List<JsonNode> runs, Map<String, JsonNode> schemas, List<EarlierAnswer> earlier,
+            SumMarks sums) {
         var bySubtask = new HashMap<String, Columns>();
         for (var run : runs) {
             TableRow.ofRun(run, schemas)

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  * @param hasNumbers whether the table has the fields for a sum, and is one whose values are checked
  * @param rightlyEmpty returns the JSON pointers of a run's empty fields without which a rule holds
  */
-public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers, Function<JsonNode, Set<String>> rightlyEmpty) {
+public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers,
+        Function<JsonNode, Set<String>> rightlyEmpty) {
     public static final SumMarks NONE = new SumMarks(TableRules.NONE, TableRules.NONE, false, _ -> Set.of());
 
     /**
@@ -64,7 +65,8 @@ public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers, 
         if (!sums.applied().equals(TableRules.NONE)) {
             mark(runs, sums, context, warnings);
         }
-        return new SumMarks(kept, sums.applied(), hasSources && sums.hasNumbers(), run -> sums.rightlyEmpty(answer(run)));
+        return new SumMarks(kept, sums.applied(), hasSources && sums.hasNumbers(),
+                run -> sums.rightlyEmpty(answer(run)));
     }
 
     /** Returns a sample from all parts of a list. */

@@ -3,7 +3,7 @@ package io.claudeflow.swarm.neural.recognition;
 import org.jspecify.annotations.Nullable;
 
 /** A picture with one byte of brightness for each pixel. One thread uses it. */
-public final class GreyPicture {
+public final class GreyImage {
     /** The least difference in brightness between neighbouring pixels that may be the edge of a letter. */
     private static final int EDGE = 12;
     /** Margins are searched in a copy with at most this many pixels, in which the grain of the paper has vanished. */
@@ -12,10 +12,10 @@ public final class GreyPicture {
     private final byte[] pixels;
     private final int width;
     private final int height;
-    private @Nullable GreyPicture half;
+    private @Nullable GreyImage half;
 
     /** @param pixels row by row from the top; the array is not copied */
-    public GreyPicture(byte[] pixels, int width, int height) {
+    public GreyImage(byte[] pixels, int width, int height) {
         this.pixels = pixels;
         this.width = width;
         this.height = height;
@@ -88,7 +88,7 @@ public final class GreyPicture {
     }
 
     /** The picture at half its size, in which each pixel is the mean of four. */
-    private GreyPicture half() {
+    private GreyImage half() {
         if (half == null) {
             int columns = (width + 1) / 2;
             int rows = (height + 1) / 2;
@@ -103,7 +103,7 @@ public final class GreyPicture {
                     means[row * columns + column] = (byte) ((sum + 2) >> 2);
                 }
             }
-            half = new GreyPicture(means, columns, rows);
+            half = new GreyImage(means, columns, rows);
         }
         return half;
     }

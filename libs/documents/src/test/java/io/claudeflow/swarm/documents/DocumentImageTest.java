@@ -19,7 +19,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class DocumentPictureTest {
+class DocumentImageTest {
     private static final DocumentReader.Options OPTIONS = new DocumentReader.Options(false, false, 0);
     private static final String LETTER = IntStream.range(0, 8)
             .mapToObj(at -> text(50, 600 - 12 * at, "This is one line of a rather ordinary letter."))
@@ -30,11 +30,11 @@ class DocumentPictureTest {
     @AutoClose
     private final DocumentReader reader = new DocumentReader(() -> true, _ -> {});
 
-    private List<DocumentPicture> pictures(String... pages) throws IOException {
+    private List<DocumentImage> pictures(String... pages) throws IOException {
         return reader.pictures("a.pdf", FileVersion.of(Pdfs.of(pages)), OPTIONS);
     }
 
-    private static BufferedImage rendered(DocumentPicture picture) throws IOException {
+    private static BufferedImage rendered(DocumentImage picture) throws IOException {
         return ImageIO.read(new ByteArrayInputStream(picture.render(() -> true)));
     }
 
@@ -43,8 +43,8 @@ class DocumentPictureTest {
         var pictures = pictures(SCAN + text(50, 20, "Paid"), SCAN + LETTER, LETTER + picture(50, 200, 300, 200),
                 LETTER + FOOTER, LETTER + picture(400, 740, 150, 40).replace("/P", "/W"), LETTER,
                 LETTER + picture(0, 0, 600, 40), LETTER + picture(400, 740, 20, 20).replace("/P", "/W"));
-        assertEquals(List.of(PictureKind.values()), pictures.stream().map(DocumentPicture::kind).toList());
-        assertEquals(List.of(1, 2, 3, 4, 5), pictures.stream().map(DocumentPicture::page).toList());
+        assertEquals(List.of(PictureKind.values()), pictures.stream().map(DocumentImage::kind).toList());
+        assertEquals(List.of(1, 2, 3, 4, 5), pictures.stream().map(DocumentImage::page).toList());
     }
 
     @Test

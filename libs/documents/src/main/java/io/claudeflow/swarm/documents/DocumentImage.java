@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param file the name of the attachment that has it; empty: the item's own file
  * @param page counted from 1; 0: the file has no pages
  */
-public record DocumentPicture(int passage, String file, int page, PictureKind kind, Source source) {
+public record DocumentImage(int passage, String file, int page, PictureKind kind, Source source) {
     /** The PDF or the picture file that one or more pictures come from. */
     public static final class Source {
         /** It keeps the digest apart from the plain SHA-256 of the file, which others may know without having the file. */
