@@ -51,7 +51,7 @@ class WalkthroughsIT {
         try (var reader = new Walkthrough(home)) {
             provideModels(reader);
             reader.follow("docs/guides/documents-to-tables.md");
-            reader.terminal.ok("python3 -m zipfile -e invoices.xlsx workbook; grep -r 'Norrvale Foods AG' workbook");
+            reader.terminal.ok("python3 -m zipfile -e invoices.xlsx workbook; grep -r 'Firnhorn Labs AG' workbook");
         }
     }
 
