@@ -57,13 +57,16 @@ final class PictureReading {
     Optional<Hits.Hit> lookAlike(AnswerValues.Value value) {
         boolean isName = value.element().isEmpty();
         int least = isName ? MIN_NAME_CHARS : MIN_DESCRIPTION_CHARS;
-        return text(value).filter(
-                text -> isName ? digits(text).isEmpty() : CHARS_PER_DIGIT * digits(text).length() <= text.length())
-                .flatMap(wanted -> phrases(wanted, 1)
+        return text(value).filter(text -> isName ? digits(text).isEmpty() : !isCode(text))
+                .flatMap(wanted -> phrases(wanted, 1).filter(one -> !isCode(one.folded()))
                         .filter(one -> shapes(one.folded()).equals(shapes(wanted))
                                 || wanted.length() >= least && differInOneLetter(wanted, one))
                         .min(Comparator.comparingInt(one -> Math.abs(one.folded().length() - wanted.length()))))
                 .map(one -> new Hits.Hit(one.section(), one.section().line(one.start()), one.start(), one.end()));
+    }
+
+    private static boolean isCode(String text) {
+        return CHARS_PER_DIGIT * digits(text).length() > text.length();
     }
 
     /** In a mail address, one wrong letter makes the whole value useless. */

@@ -90,6 +90,7 @@ class PictureReadingTest {
             Gullwing Hardware Ltd   | GULLWING HARDWARE LTO   | true
             Gullwing Hardware Ltd   | GULLWING SOFTWARE LTD   | false
             Meier GmbH              | MAIER GMBH              | false
+            INV-OOI                 | INV-001                 | false
             sales@gullwing.example  | sales @gullwinq.example | false
             """)
     void aLongNameMayDifferInOneLetter(String name, String read, boolean found) throws JsonProcessingException {
