@@ -48,7 +48,7 @@ final class LookUp {
                     MissingRows.in(answer, schema, pages), SeveralDocuments.doubt(answer, schema, pages).orElse(""),
                     RepeatedRows.doubt(answer, schema, pages).orElse(""), pages.stream().anyMatch(Passage::picture),
                     text.warnings().stream().filter(warning -> Gaps.castsDoubt(warning, answer)).toList());
-            reply.marked().addAll(lookup.openDates());
+            reply.marked().addAll(lookup.openDates().keySet());
             replies.add(reply);
             if (request.has("table") && !reply.pictures()) {
                 tables.computeIfAbsent(request.path("table").asText(), _ -> new ArrayList<>())

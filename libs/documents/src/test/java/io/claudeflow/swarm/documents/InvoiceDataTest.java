@@ -115,7 +115,7 @@ class InvoiceDataTest {
         var lookup = lookUp("{\"seller\": \"Acme GmbH\", \"date\": \"2024-03-04\", \"a\": 380, \"b\": 20240304}", CII);
 
         assertEquals("factur-x.xml", Objects.requireNonNull(lookup.found().get("/seller")).file());
-        assertEquals(List.of(), lookup.openDates());
+        assertEquals(Map.of(), lookup.openDates());
         assertEquals(List.of("/a", "/b"), lookup.missing());
     }
 

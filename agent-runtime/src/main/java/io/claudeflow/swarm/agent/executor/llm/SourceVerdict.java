@@ -37,7 +37,7 @@ record SourceVerdict(ItemSources sources, String warning) {
      */
     static SourceVerdict of(Lookup lookup, String noun, @Nullable String unread) {
         var doubts = new LinkedHashMap<>(lookup.doubts());
-        lookup.openDates().forEach(pointer -> doubts.put(pointer, DateOrder.OPEN));
+        doubts.putAll(lookup.openDates());
         return withoutDoubts(lookup, noun, unread).with(new Doubts(List.of(), doubts), noun);
     }
 
@@ -92,7 +92,7 @@ record SourceVerdict(ItemSources sources, String warning) {
 
     /** A date with two readings keeps its place, because the table may settle the order. */
     private static ItemSources.Value doubted(ItemSources.Value value, String doubt) {
-        var place = doubt.equals(DateOrder.OPEN) ? value : ItemSources.Value.NOT_FOUND;
+        var place = DateOrder.isOpen(doubt) ? value : ItemSources.Value.NOT_FOUND;
         return new ItemSources.Value(false, place.file(), place.page(), place.line(), place.column(), place.before(),
                 place.match(), place.after(), shortened(doubt));
     }

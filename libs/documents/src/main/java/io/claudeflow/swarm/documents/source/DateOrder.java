@@ -10,7 +10,14 @@ import java.util.stream.Stream;
 public record DateOrder(String separator, boolean dayFirst) {
     /** The doubt about a date that has two readings. It is stored with the sources of an item, and a table recognizes it. */
     public static final String OPEN = "nothing shows whether the day or the month comes first";
+    /** The doubt about a date that has two readings, if the answer has the one that is usual in the document's country. It is stored too. */
+    public static final String USUAL = "only the currency or the address suggests whether the day or the month comes first";
     private static final Pattern START = Pattern.compile("(\\d\\d?) ?([^\\p{L}\\d]) ?(\\d\\d?)(?![\\p{L}\\d])");
+
+    /** Whether this doubt is about the order of day and month, so that a table may settle it. */
+    public static boolean isOpen(String doubt) {
+        return doubt.equals(OPEN) || doubt.equals(USUAL);
+    }
 
     /**
      * Returns nothing for a value that is no date, for a month in words, and for a date such as 06/06/2026.

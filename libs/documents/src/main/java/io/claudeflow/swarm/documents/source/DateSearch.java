@@ -33,6 +33,8 @@ final class DateSearch {
     private static final Pattern YEAR_FIRST = pattern(
             "(\\d{4})(?: ?[年년] ?|(?=\\d{4}(?!\\d)))(\\d\\d?+)(?: ?[月월] ?)?(\\d\\d?)[日일]?" + END);
     private static final Pattern WITHOUT_YEAR = pattern("(\\d\\d?)(/|\\.(?=\\d\\d?\\.))(\\d\\d?)(?!\\d|[.,/]\\d)");
+    /** Austrian statements write 19.03 for a day. It may as well be an amount or a time, so it shows no order. */
+    private static final Pattern WITHOUT_LAST_DOT = pattern("(\\d\\d)(\\.)(\\d\\d)(?=\\h+\\p{L})");
     private static final Pattern DAY_AND_NAME = pattern(DAY + GAP + "(?:de |d['’]|of |day of )?" + NAME + YEAR);
     private static final Pattern NAME_AND_DAY = pattern(NAME + GAP + DAY + "(?!\\d|[.,:]\\d{1,3}\\b)" + YEAR);
     private static final Pattern YEAR_AND_NAME = pattern(
@@ -180,6 +182,12 @@ final class DateSearch {
         scan(WITHOUT_YEAR, section, date -> {
             // "1/2" is more often the number of a page.
             if (date.group().length() > "1/2".length() && !taken.get(date.start())) {
+                ordered(date, wantedYears).filter(this::fitsPeriod)
+                        .forEach(day -> offer(day, isOpen(date), section, date));
+            }
+        });
+        scan(WITHOUT_LAST_DOT, section, date -> {
+            if (!taken.get(date.start())) {
                 ordered(date, wantedYears).filter(this::fitsPeriod)
                         .forEach(day -> offer(day, isOpen(date), section, date));
             }

@@ -9,12 +9,15 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Lists what a text says, by the rules of the {@link Lookup}. A range of the text that can be read in several ways, such as 03/04/2024, has one
  * reading for each of them.
  */
 public record Readings(List<Reading<BigDecimal>> numbers, List<Reading<LocalDate>> dates) {
+    private static final Pattern CENTS = Pattern.compile("\\d[.,]\\d\\d(?!\\d)");
+
     /** A value, and the range of the text in which it stands. */
     public record Reading<T>(T value, int start, int end) {}
 
@@ -74,6 +77,11 @@ public record Readings(List<Reading<BigDecimal>> numbers, List<Reading<LocalDate
     /** Returns the text without case, spaces and punctuation. */
     public static String fold(String text) {
         return TextSearch.fold(text);
+    }
+
+    /** Whether a number is written with two decimals, as an amount of money is. */
+    public static boolean hasCents(String written) {
+        return CENTS.matcher(written).find();
     }
 
     public static boolean isCurrency(String word) {

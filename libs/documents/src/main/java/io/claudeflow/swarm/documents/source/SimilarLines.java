@@ -53,6 +53,7 @@ final class SimilarLines {
     private final int gap;
     private final boolean sumsAreRows;
     private final boolean taxesAreRows;
+    private final boolean datesAreRows;
     private final BitSet similar = new BitSet();
 
     private SimilarLines(List<Element> elements, TextLines lines, BitSet owned) {
@@ -73,6 +74,7 @@ final class SimilarLines {
                 .findFirst()
                 .orElse(1);
         taxesAreRows = rows.stream().anyMatch(line -> TAX.matcher(text(line)).lookingAt());
+        datesAreRows = rows.stream().anyMatch(line -> lines.shape(line).count(Kind.DATE) > 0);
         sumsAreRows = rows.stream().limit(rows.cardinality() - 1L).anyMatch(line -> isSum(line, lines.shape(line)));
     }
 
@@ -226,6 +228,8 @@ final class SimilarLines {
     private boolean mayBeRow(int line, LineShape shape) {
         return !owned.get(line) && (sumsAreRows || !isSum(line, shape)) && !isCarried(text(line))
                 && (taxesAreRows || !TAX.matcher(text(line)).lookingAt())
+                && (datesAreRows || shape.count(Kind.DATE) == 0 || line > elements.getFirst().line()
+                        || label(line).isEmpty())
                 && (shape.figures() > 0 || line > elements.getFirst().line())
                 && !header.contains(TextSearch.fold(text(line)))
                 && !(line + 1 < lines.size() && text(line).startsWith("|") && RULE.matcher(text(line + 1)).matches());

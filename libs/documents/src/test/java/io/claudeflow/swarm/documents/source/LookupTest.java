@@ -119,7 +119,32 @@ class LookupTest {
         var lookup = lookUp("[\"2026-10-06\"]", text);
 
         assertEquals(List.of(), lookup.missing());
-        assertEquals(open ? List.of("/0") : List.of(), lookup.openDates());
+        assertEquals(open ? Map.of("/0", DateOrder.OPEN) : Map.of(), lookup.openDates());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Total 12,00 €                                             | 2026-10-06
+            TOTAL RM29.95                                             | 2026-10-06
+            Austin, TX 78701; $12.00                                  | 2026-06-10
+            Austin, TX 78701; Miami, FL 33101; SWIFT CHASUS33; $12.00 | 2026-06-10
+            Bill to Austin, TX 78701; our IBAN DE02 1203; $12.00      |
+            Seattle, WA 98109; total 12,00 €                          |
+            Pune, USD 12.00                                           |
+            EUROPA FARM 12.00, Rm 12                                  |
+            """)
+    void onlyTheReadingOfTheDocumentsCountryIsUsual(String signs, String usual) {
+        for (var date : List.of("2026-10-06", "2026-06-10")) {
+            assertEquals(Map.of("/0", date.equals(usual) ? DateOrder.USUAL : DateOrder.OPEN),
+                    lookUp("[\"" + date + "\"]", "06/10/2026\n" + signs).openDates());
+        }
+    }
+
+    @Test
+    void aStatementMayLeaveOutTheDotAfterAMonth() {
+        var text = "Auszug vom 31.03.2026\n27.03 Miete 2.000,00\nZinsen 28.03\n";
+
+        assertEquals(List.of("/1"), lookUp("[\"2026-03-27\", \"2026-03-28\"]", text).missing());
     }
 
     @Test
@@ -149,7 +174,7 @@ class LookupTest {
                         {"lines": [{"sum": 1, "kind": "goods", "price": 2}], "notes": ["late"], "paid": true, "currency": "EUR", "in": ["DEU", "CA", "Yes", "pcs", "NOT_FOUND"], "due": null, "summary": "%s"}"""
                         .formatted("x".repeat(101)));
 
-        assertEquals(new Lookup(Map.of(), List.of("/lines/0/price"), Map.of(), List.of(), false),
+        assertEquals(new Lookup(Map.of(), List.of("/lines/0/price"), Map.of(), Map.of(), false),
                 Lookup.inDocument(answer, schema, List.of()));
         assertTrue(lookUp("{\"a\": null, \"b\": [], \"c\": \" \"}", "text").emptyAnswer());
     }

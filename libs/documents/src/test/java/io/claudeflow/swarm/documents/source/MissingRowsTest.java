@@ -35,6 +35,19 @@ class MissingRowsTest {
                 .collect(Collectors.joining(",", "{\"lines\": [", "]}"));
     }
 
+    @Test
+    void theDateAndTimeAboveAReceiptsLinesAreNoRow() {
+        var receipt = """
+                Date :  14/05/2018 12:14:08
+                1  Salad     28.00    28.00
+                2  Tea        1.00     2.00
+                """;
+
+        assertEquals(List.of(), texts(missing("""
+                {"lines": [{"text": "Salad", "price": 28, "amount": 28}, {"text": "Tea", "price": 1, "amount": 2}]}""",
+                receipt)));
+    }
+
     /** Each case has a header, a row and a sum that is carried over. ¶ ends a line. */
     @ParameterizedTest
     @CsvSource(delimiter = '~', textBlock = """

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 
 /** Marks an amount that was found only as a small number without cents, such as a house number, if the other rows have that column with cents. */
 public final class BareNumberMarks {
-    private static final Pattern WITH_CENTS = Pattern.compile("\\d[.,]\\d\\d(?!\\d)");
     private static final Pattern SMALL = Pattern.compile("(?!0+$)\\d\\d?");
     private static final Pattern IN_LIST = Pattern.compile("/\\d+(?:/|$)");
     private static final Pattern LAST_WORD = Pattern.compile("(\\p{Sc}|\\p{L}++)\\.?\\h*+\\z");
@@ -33,7 +32,7 @@ public final class BareNumberMarks {
             var run = runs.get(at);
             found(run).forEach(value -> {
                 var column = columns.computeIfAbsent(key(run, value.getKey()), _ -> new Column());
-                if (WITH_CENTS.matcher(value.getValue().path("match").asText()).find()) {
+                if (Readings.hasCents(value.getValue().path("match").asText())) {
                     column.withCents++;
                 } else {
                     column.others++;

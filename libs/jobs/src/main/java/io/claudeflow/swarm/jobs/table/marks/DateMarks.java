@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
-/** Removes the mark of a date such as 06/10/2026 if the table's other dates have the order in which the model has read it. */
+/** Removes the mark of a date such as 06/10/2026 if the model has read it in the order of the table's other dates, or of the document's country. */
 public final class DateMarks {
     /** An order is clear if it is more than this many times as frequent as the other one, so that one foreign receipt does not unsettle a large table. */
     private static final int CLEAR_RATIO = 20;
@@ -40,20 +40,21 @@ public final class DateMarks {
     }
 
     static boolean isOpen(JsonNode facts) {
-        return facts.path("doubt").asText().equals(DateOrder.OPEN);
+        return DateOrder.isOpen(facts.path("doubt").asText());
     }
 
     private static void settle(ObjectNode facts, DateOrder order, Map<DateOrder, Integer> shown) {
         int same = shown.getOrDefault(order, 0);
         int opposite = shown.getOrDefault(order.opposite(), 0);
-        if (!isOpen(facts) || Math.max(same, opposite) <= CLEAR_RATIO * Math.min(same, opposite)) {
+        if (!isOpen(facts)) {
             return;
         }
-        if (same > opposite) {
-            facts.put("found", true).remove("doubt");
-        } else {
+        // A sender may not follow its country, so a clear order of the table prevails.
+        if (opposite > CLEAR_RATIO * same) {
             facts.put("doubt",
                     "the other dates of the table have the " + (order.dayFirst() ? "month" : "day") + " first");
+        } else if (same > CLEAR_RATIO * opposite || facts.path("doubt").asText().equals(DateOrder.USUAL)) {
+            facts.put("found", true).remove("doubt");
         }
     }
 

@@ -39,6 +39,27 @@ class DateMarksTest {
     }
 
     @Test
+    void theOrderOfTheDocumentsCountryCountsUnlessTheTableClearlyHasTheOther() {
+        var dayFirst = run("25/10/2026", "2026-10-25", false);
+        var monthFirst = run("10/25/2026", "2026-10-25", false);
+
+        assertEquals("", warningOfUsualDate());
+        assertEquals("", warningOfUsualDate(dayFirst, monthFirst));
+        assertEquals("to check: due: the other dates of the table have the month first",
+                warningOfUsualDate(monthFirst));
+    }
+
+    private static String warningOfUsualDate(JsonNode... others) {
+        var usual = run("06/10/2026", "2026-10-06", true);
+        RunMarks.change(usual, sources -> sources.withObject("/values/~1due").put("doubt", DateOrder.USUAL));
+        var runs = new StoredRuns();
+        runs.add(usual);
+        runs.addAll(List.of(others));
+        DateMarks.settle(runs);
+        return runs.getFirst().at("/warnings/0").asText();
+    }
+
+    @Test
     void oneForeignDateAmongManyDoesNotUnsettleTheOrder() {
         assertEquals(List.of(OPEN, OPEN), warningsWithOneForeignDate(20));
         assertEquals(List.of("to check: due: the other dates of the table have the day first", ""),
