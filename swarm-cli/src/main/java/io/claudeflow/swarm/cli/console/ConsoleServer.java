@@ -71,12 +71,13 @@ final class ConsoleServer {
             sessions.check(routing.request().getHeader("Authorization"));
             routing.next();
         };
+        var tables = new LoadedTables(swarm);
         router.route().handler(ConsoleServer::guard);
         Routes.add(router, "POST /api/session").handler(json(bodies, this::signIn));
         Routes.add(router, "GET /api/changes")
                 .handler(signedIn)
                 .handler(routing -> new ChangeStream(swarm, routing.response()).start());
-        Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm).all(), new SwarmEndpoints(swarm).all())
+        Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm, tables).all(), new SwarmEndpoints(swarm).all())
                 .forEach(endpoints -> endpoints.forEach(
                         (name, endpoint) -> Routes.add(router, name)
                                 .handler(signedIn)

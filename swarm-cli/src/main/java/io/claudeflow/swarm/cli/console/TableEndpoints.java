@@ -3,107 +3,38 @@ package io.claudeflow.swarm.cli.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
-import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.client.task.Jobs;
-import io.claudeflow.swarm.client.task.NamedTask;
-import io.claudeflow.swarm.jobs.corrections.CorrectionStore;
-import io.claudeflow.swarm.jobs.table.layout.ItemResults;
-import io.claudeflow.swarm.jobs.table.layout.ResultTable;
-import io.claudeflow.swarm.jobs.table.results.ResultLoader;
 import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
-import io.claudeflow.swarm.tables.table.OutputTable;
 import io.claudeflow.swarm.tables.table.TableFormat;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The table of a task's items, page by page and as a file, and its corrections. */
 final class TableEndpoints {
     private final SwarmConnection swarm;
-    /** Reading 10,000 rows takes seconds, so a filter or another page uses the last table again. */
-    private volatile @Nullable Loaded last;
+    private final LoadedTables tables;
 
-    /**
-     * @param version changes with the status of a SwarmTask and with the corrections of its submitter; empty: the table is read each time
-     * @param refusal why this person cannot correct the table; empty: they can
-     */
-    record Loaded(NamedTask task, String version, ItemResults results, OutputTable table, List<String> warnings,
-            String refusal) {}
-
-    TableEndpoints(SwarmConnection swarm) {
+    TableEndpoints(SwarmConnection swarm, LoadedTables tables) {
         this.swarm = swarm;
+        this.tables = tables;
     }
 
     Map<String, Call.Endpoint> all() {
-        return Map.of("GET /api/tasks/{name}/table", call -> TablePage.of(load(call), call),
-                "GET /api/tasks/{name}/table-file", this::file,
-                "GET /api/tasks/{name}/corrections",
-                call -> Map.of("version", versionOfCorrections(named(call)).orElse("unknown")),
-                "POST /api/tasks/{name}/corrections", this::correct);
-    }
-
-    private NamedTask named(Call call) throws InterruptedException {
-        var task = swarm.task(call.get("name"));
-        return task.resource() != null
-                ? task
-                : swarm.on(() -> task.withSubmitter(swarm.hivemind()), "hivemind");
-    }
-
-    /** Empty: the memory does not answer. Reading the table then warns of that. */
-    private Optional<String> versionOfCorrections(NamedTask task) throws InterruptedException {
-        try {
-            return Optional.of(!TaskCorrections.hasMemory(task) || task.submitter().isEmpty()
-                    ? ""
-                    : swarm.on(() -> new CorrectionStore(swarm.memory(), task.submitter()).version(), "memory"));
-        } catch (SwarmException unreadable) {
-            return Optional.empty();
-        }
-    }
-
-    private Loaded load(Call call) throws InterruptedException {
-        var task = named(call);
-        var resource = task.resource();
-        var version = resource == null
-                ? ""
-                : versionOfCorrections(task).map(own -> resource.text("metadata.resourceVersion") + " " + own)
-                        .orElse("");
-        var known = last;
-        if (known == null || version.isEmpty() || !known.task().uid().equals(task.uid())
-                || !known.version().equals(version) || !known.warnings().isEmpty()) {
-            known = swarm.on(() -> read(task, version), "hivemind", "memory");
-            last = known;
-        }
-        return known;
-    }
-
-    private Loaded read(NamedTask task, String version) throws InterruptedException {
-        var runs = new ArrayList<JsonNode>();
-        swarm.hivemind().each(task.path() + "/items", Map.of(), "items", runs::add);
-        var warnings = new ArrayList<String>();
-        var results = ResultLoader.corrected(task, Duplicates.of(task.resource()).addTo(runs), swarm::memory,
-                warnings::add);
-        return new Loaded(task, version, results, ResultTable.of(results), warnings, refusal(task));
-    }
-
-    private String refusal(NamedTask task) {
-        try {
-            TaskCorrections.requireOwn(task, swarm.api().person());
-            return "";
-        } catch (SwarmException e) {
-            return String.valueOf(e.getMessage());
-        }
+        return Map.of("GET " + LoadedTables.PATH + "/table", call -> TablePage.of(tables.load(call), call),
+                "GET " + LoadedTables.PATH + "/table-file", this::file,
+                "GET " + LoadedTables.PATH + "/corrections",
+                call -> Map.of("version", tables.versionOfCorrections(call)),
+                "POST " + LoadedTables.PATH + "/corrections", this::correct);
     }
 
     private Object correct(Call call) throws InterruptedException {
-        var loaded = load(call);
+        var loaded = tables.load(call);
         var edits = TableSheet.of(loaded.results(), loaded.table(), call.body().path("sheet").asText())
                 .edits(call.body());
         var warnings = new ArrayList<String>();
@@ -121,7 +52,7 @@ final class TableEndpoints {
     private HttpReply file(Call call) throws InterruptedException {
         var format = TableFormat.of("." + call.get("format"))
                 .orElseThrow(() -> new SwarmException(ErrorCode.INVALID, "format: has to be csv, xlsx or jsonl"));
-        var loaded = load(call);
+        var loaded = tables.load(call);
         var warnings = new ArrayList<>(loaded.warnings());
         var bytes = new ByteArrayOutputStream();
         try {

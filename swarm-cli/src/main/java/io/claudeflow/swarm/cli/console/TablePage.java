@@ -60,7 +60,7 @@ record TablePage(List<String> headings, List<Row> rows, int page, int pageRows, 
     /** @param text the whole text of the cell, of which a row may have only the beginning */
     record Editor(String cell, String text, String type, List<String> choices, String expected) {}
 
-    static TablePage of(TableEndpoints.Loaded loaded, Call call) {
+    static TablePage of(LoadedTables.Loaded loaded, Call call) {
         var runs = loaded.results().runs();
         var sheet = TableSheet.of(loaded.results(), loaded.table(), call.get("sheet"));
         var table = sheet.table();
