@@ -17,19 +17,28 @@ async function request(path, options) {
   throw response.status === 401 ? new SignedOut(detail) : new Error(detail);
 }
 
-/** @param {string} path @param {object} body @returns {Promise<Record<string, string>>} */
-export async function post(path, body) {
-  return (await request(path, { method: 'POST', body: JSON.stringify(body) })).json();
+/** Sends a file or another Blob as its bytes, and any other body as JSON. The answer is JSON.
+ * @template T @param {string} method @param {string} path @param {object} [body] @returns {Promise<T>} */
+export async function send(method, path, body) {
+  return (await request(path, { method, body: body instanceof Blob ? body : JSON.stringify(body) })).json();
 }
+
+/** @param {string} path @param {object} body @returns {Promise<Record<string, string>>} */
+export const post = (path, body) => send('POST', path, body);
 
 /** @template T @param {string} path @returns {Promise<T>} */
 export async function get(path) {
   return (await request(path)).json();
 }
 
+/** The bytes of an answer. An image element cannot send the token, so the page shows a picture from a blob URL. @param {string} path */
+export async function blob(path) {
+  return (await request(path)).blob();
+}
+
 /** A plain link could not send the token. @param {string} path @param {string} name */
 export async function download(path, name) {
-  const href = URL.createObjectURL(await (await request(path)).blob());
+  const href = URL.createObjectURL(await blob(path));
   Object.assign(document.createElement('a'), { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

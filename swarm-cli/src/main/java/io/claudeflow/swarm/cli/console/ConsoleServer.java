@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class ConsoleServer {
 
     private static final Map<String, String> HEADERS = Map.of("Content-Security-Policy",
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; base-uri 'none'; "
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; connect-src 'self'; base-uri 'none'; "
                     + "form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lit-html",
             "X-Content-Type-Options", "nosniff", "Referrer-Policy", "no-referrer");
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the console", Map.of());
