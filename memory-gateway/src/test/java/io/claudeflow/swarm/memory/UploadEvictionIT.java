@@ -77,7 +77,7 @@ class UploadEvictionIT implements TaskDirectory {
 
     private void ended(String letter, int day, Long... startsMillisAgo) {
         spare.put(name(letter), new SpareUploads.Upload(name(letter),
-                day == 0 ? null : Instant.EPOCH.plus(Duration.ofDays(day)), List.of(startsMillisAgo)));
+                day == 0 ? null : Instant.EPOCH.plus(Duration.ofDays(day)), false, List.of(startsMillisAgo)));
     }
 
     private List<String> stored() {
@@ -107,6 +107,20 @@ class UploadEvictionIT implements TaskDirectory {
 
         assertEquals(List.of("d", "e", "f"), stored());
         assertEquals(List.of(name("a")), open.ask(() -> data.uploads().claimForRetry(List.of(name("a"), name("d")))));
+    }
+
+    @Test
+    void documentsWithRowsToCheckGiveWayLast() {
+        List.of("a", "b", "c").forEach(this::upload);
+        spare.put(name("a"), new SpareUploads.Upload(name("a"), Instant.EPOCH, true, List.of(0L)));
+        ended("b", 2, 0L);
+        ended("c", 3, 0L);
+
+        upload("d");
+        upload("e");
+        assertEquals(List.of("a", "d", "e"), stored());
+        upload("f");
+        assertEquals(List.of("d", "e", "f"), stored());
     }
 
     @Test

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Deletes files for the sweep: artifacts with their task, and uploads when nobody needs them. Used on the memory's context. */
 public final class UploadEviction implements FileKind {
@@ -29,8 +28,16 @@ public final class UploadEviction implements FileKind {
     private final TaskDirectory tasks;
     private final InstantSource clock;
 
-    /** @param ended see {@link SpareUploads.Upload} */
-    private record Candidate(String name, Instant touched, @Nullable Instant ended, List<Listed> claims) {}
+    private record Candidate(SpareUploads.Upload upload, Instant touched, List<Listed> claims) {
+        /** Uploads that no task names go first, then the inputs of the oldest jobs, and last the documents with rows to check. */
+        static final Comparator<Candidate> ORDER = Comparator.comparing((Candidate one) -> one.upload.toCheck())
+                .thenComparing(one -> Objects.requireNonNullElse(one.upload.ended(), Instant.MIN))
+                .thenComparing(Candidate::touched);
+
+        String name() {
+            return upload.name();
+        }
+    }
 
     public UploadEviction(Artifacts artifacts, Memory memory, TaskDirectory tasks, InstantSource clock) {
         this.artifacts = artifacts;
@@ -110,15 +117,9 @@ public final class UploadEviction implements FileKind {
                         var entry = Objects.requireNonNull(byName.get(upload.name()));
                         var own = claimed.getOrDefault(upload.name(), List.of());
                         if (Claims.areMet(own, upload.startsMillisAgo().stream().map(now::minusMillis).toList())) {
-                            accept.accept(
-                                    new Candidate(upload.name(), entry.stored().entry().updated(), upload.ended(),
-                                            own));
+                            accept.accept(new Candidate(upload, entry.stored().entry().updated(), own));
                         }
-                    })
-                            .sorted(Comparator
-                                    .comparing((Candidate one) -> Objects.requireNonNullElse(one.ended(), Instant.MIN))
-                                    .thenComparing(Candidate::touched))
-                            .toList();
+                    }).sorted(Candidate.ORDER).toList();
                 }));
     }
 

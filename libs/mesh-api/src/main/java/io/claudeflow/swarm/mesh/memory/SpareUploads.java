@@ -24,9 +24,10 @@ public record SpareUploads(List<Upload> uploads) {
 
     /**
      * @param ended when the last job that names it has ended; null: no task names it
+     * @param toCheck whether one of these jobs has ended with rows to check, for which a person needs the documents
      * @param startsMillisAgo for each task that has recently begun with it, deleted ones too, how long ago that was. Ages need no common clock
      */
-    public record Upload(String name, @Nullable Instant ended, List<Long> startsMillisAgo) {
+    public record Upload(String name, @Nullable Instant ended, boolean toCheck, List<Long> startsMillisAgo) {
         public Upload {
             startsMillisAgo = List.copyOf(startsMillisAgo);
         }

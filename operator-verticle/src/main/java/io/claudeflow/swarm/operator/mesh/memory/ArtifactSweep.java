@@ -104,6 +104,7 @@ public final class ArtifactSweep extends SyncLoop {
         requireRunning();
         var starts = swarmTasks.starts();
         var spare = swarmTasks.spare(names);
+        var toCheck = swarmTasks.toCheck();
         requireRunning();
         if (!spare.isEmpty()) {
             var used = (HivemindReply.FoundTasks) hivemind.ask(new HivemindCommand.FindUploadsInUse(spare.keySet()),
@@ -113,6 +114,7 @@ public final class ArtifactSweep extends SyncLoop {
         return new SpareUploads(spare.entrySet()
                 .stream()
                 .map(one -> new SpareUploads.Upload(one.getKey(), one.getValue().orElse(null),
+                        toCheck.contains(one.getKey()),
                         swarmTasks.millisAgo(starts.getOrDefault(one.getKey(), List.of()))))
                 .toList());
     }

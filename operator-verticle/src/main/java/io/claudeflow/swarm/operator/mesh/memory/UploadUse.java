@@ -3,8 +3,10 @@ package io.claudeflow.swarm.operator.mesh.memory;
 import io.claudeflow.swarm.api.v1alpha1.SwarmTask;
 import io.claudeflow.swarm.api.v1alpha1.task.EachSpec;
 import io.claudeflow.swarm.api.v1alpha1.task.InputSpec;
+import io.claudeflow.swarm.api.v1alpha1.task.ItemsStatus;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskSpec;
+import io.claudeflow.swarm.api.v1alpha1.task.SwarmTaskStatus;
 import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import java.time.Duration;
 import java.time.Instant;
@@ -116,6 +118,18 @@ public final class UploadUse {
                     : before.filter(other -> other.isAfter(ended.get())).or(() -> ended)));
         }
         return spare;
+    }
+
+    /** The inputs of the tasks that have items to check. The status counts these items without the corrections of people. */
+    Set<String> toCheck() {
+        return tasks.get()
+                .stream()
+                .filter(task -> Optional.ofNullable(task.getStatus())
+                        .map(SwarmTaskStatus::items)
+                        .map(ItemsStatus::toCheck)
+                        .orElse(0) > 0)
+                .flatMap(UploadUse::inputs)
+                .collect(Collectors.toSet());
     }
 
     /** Read these before {@link #spare}: a task that is among the starts is then also in the cache. */

@@ -70,6 +70,17 @@ class UploadUseTest {
     }
 
     @Test
+    void anUploadIsToCheckIfAnyOfItsJobsHasItemsToCheck() {
+        tasks.add(task(JOB, EXPIRES, ""));
+        tasks.add(task(JOB, EXPIRES, ENDED));
+        tasks.add(task(JOB, EXPIRES, ENDED + ", items: {total: 3, toCheck: 0}"));
+        assertEquals(Set.of(), use.toCheck());
+
+        tasks.add(task(JOB, EXPIRES, ENDED + ", items: {total: 3, toCheck: 1}"));
+        assertEquals(Set.of("u"), use.toCheck());
+    }
+
+    @Test
     void aCreationAndARetryAreStartsAlsoAfterTheTaskIsDeleted() {
         var created = now;
         use.changed(task(JOB + ", generation: 1", EXPIRES, ""));
