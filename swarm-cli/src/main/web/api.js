@@ -8,13 +8,13 @@ const SHORTEST_PAUSE = 50;
 
 export class SignedOut extends Error {}
 
-/** @param {string} path @param {RequestInit} [options] */
+/** The cause of an error is the status of the answer, if there was one. @param {string} path @param {RequestInit} [options] */
 async function request(path, options) {
   const response = await fetch(`/api/${path}`, { ...options, headers: { Authorization: `Bearer ${localStorage.getItem(TOKEN)}` } })
     .catch(() => Promise.reject(new Error('The console does not answer. Is swarm console still running?')));
   if (response.ok) return response;
   const { detail } = await response.json();
-  throw response.status === 401 ? new SignedOut(detail) : new Error(detail);
+  throw response.status === 401 ? new SignedOut(detail) : new Error(detail, { cause: response.status });
 }
 
 /** Sends a file or another Blob as its bytes, and any other body as JSON. The answer is JSON.
@@ -95,7 +95,7 @@ async function refresh(path) {
     const version = wanted.get(path);
     if (!document.hidden && (version === undefined || version !== read || loaded.get(path)?.error)) {
       read = version;
-      loaded.set(path, await get(path).then(value => ({ value }), error => ({ value: loaded.get(path)?.value, error: messageOf(error) })));
+      loaded.set(path, await get(path).then(value => ({ value, asked: begun }), error => ({ ...loaded.get(path), error: messageOf(error) })));
       signals.dispatchEvent(new Event('draw'));
     }
     // An expensive answer is asked for less often, so that a busy swarm is not slowed down by its console.

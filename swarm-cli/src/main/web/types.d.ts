@@ -164,8 +164,8 @@ export interface Scaling {
   };
 }
 
-/** The last answer to a GET, and the error if the last request has failed. Both are absent at first. */
-export interface Loaded<T> { value?: T; error?: string }
+/** The last answer to a GET, and the error if the last request has failed. Both are absent at first. `asked` is the `performance.now()` of the value's request. */
+export interface Loaded<T> { value?: T; error?: string; asked?: number }
 
 /** `name` is the second segment of the address, or empty. */
 export interface Place { screen: string; name: string; query: URLSearchParams }

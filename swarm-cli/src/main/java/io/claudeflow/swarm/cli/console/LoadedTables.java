@@ -60,6 +60,15 @@ final class LoadedTables {
         }
     }
 
+    /** Like {@link #load}, but the table may lack the latest corrections. So the next document or save does not wait until all rows are read again. */
+    Loaded loadWithAnyCorrections(Call call) throws InterruptedException {
+        var resource = named(call).resource();
+        var known = last;
+        return known != null && resource != null && known.task().resource() != null
+                && known.task().resource().uid().equals(resource.uid())
+                && known.version().startsWith(resource.text("metadata.resourceVersion") + " ") ? known : load(call);
+    }
+
     Loaded load(Call call) throws InterruptedException {
         var task = named(call);
         var resource = task.resource();
