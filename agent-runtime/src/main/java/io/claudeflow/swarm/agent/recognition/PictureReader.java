@@ -6,7 +6,6 @@ import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.documents.DocumentImage;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.neural.Recognition;
@@ -28,9 +27,6 @@ public record PictureReader(Services services, String taskUid, boolean keeps, bo
     static final PictureText STOPPED = new PictureText.Unread(
             "the item's timeout has passed before its text was recognised", true);
 
-    /** Raise the number when pictures are rendered or read in another way, so that they are read again. */
-    private static final String VERSION = "1 " + RecognitionApi.DETECTION_MODEL + " "
-            + RecognitionApi.RECOGNITION_MODEL;
     private static final String NOT_READ = "its text was not recognised: ";
     private static final PictureText NO_SERVICE = new PictureText.Unread(
             "the swarm has no neural service; set spec.neural.textRecognition: true", false);
@@ -52,8 +48,7 @@ public record PictureReader(Services services, String taskUid, boolean keeps, bo
         }
         try {
             var memory = new ArchiveClient(services.memory(), wanted, output);
-            var path = StoredRecognition.PATH + "/" + AttemptLog.owner(taskUid) + "/"
-                    + Sha256.hex(VERSION + " " + picture.identity());
+            var path = StoredRecognition.path(AttemptLog.owner(taskUid), picture.identity());
             var kept = fresh ? Optional.<Recognition>empty() : find(memory, path);
             if (kept.isPresent()) {
                 return text(kept.get());

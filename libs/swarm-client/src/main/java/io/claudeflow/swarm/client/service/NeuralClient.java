@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.client.http.Json;
 import io.claudeflow.swarm.client.http.PercentEncoding;
+import io.claudeflow.swarm.mesh.neural.RecognitionApi;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,11 @@ public record NeuralClient(ServiceClient service) implements AutoCloseable {
 
     public JsonNode patterns(JsonNode request) throws InterruptedException {
         return send("POST", "/v1/patterns", Json.bytes(request));
+    }
+
+    /** Reads the text in a JPEG, PNG or GIF picture. */
+    public JsonNode recognize(byte[] picture) throws InterruptedException {
+        return send("POST", RecognitionApi.PATH, picture);
     }
 
     private JsonNode send(String method, String path, byte[] body) throws InterruptedException {

@@ -13,10 +13,13 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
@@ -141,7 +144,7 @@ public final class ZipFiles {
                     folders.add(entry.getName());
                 } else {
                     Folder.check(entry.getName());
-                    files.put(entry.getName(), version(archive, entry));
+                    files.put(entry.getName(), version(() -> FileChannel.open(archive), entry));
                 }
             }
         }
@@ -149,7 +152,27 @@ public final class ZipFiles {
         return new Index(Collections.unmodifiableNavigableMap(files), folders);
     }
 
-    private static FileVersion version(Path archive, ZipArchiveEntry entry) throws IOException {
+    /** Opens an archive any number of times. */
+    public interface Opener {
+        SeekableByteChannel open() throws IOException;
+    }
+
+    /** Finds the first file with such a name. It reads only the index and the header of that file, so the archive may be far away. */
+    public static Optional<Map.Entry<String, FileVersion>> find(Opener archive, Predicate<String> wanted)
+            throws IOException {
+        try (var zip = ZipFile.builder().setSeekableByteChannel(archive.open()).setIgnoreLocalFileHeader(true).get()) {
+            for (var entry : Collections.list(zip.getEntries())) {
+                if (!entry.isDirectory() && wanted.test(entry.getName())) {
+                    // Opening an entry reads the offset of its data.
+                    zip.getRawInputStream(entry).close();
+                    return Optional.of(Map.entry(entry.getName(), version(archive, entry)));
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static FileVersion version(Opener archive, ZipArchiveEntry entry) throws IOException {
         boolean stored = entry.getMethod() == ZipEntry.STORED;
         if (!stored && entry.getMethod() != ZipEntry.DEFLATED || entry.getGeneralPurposeBit().usesEncryption()) {
             throw new IOException(entry.getName() + " is encrypted, or compressed with another method than deflate");
@@ -157,7 +180,7 @@ public final class ZipFiles {
         long offset = entry.getDataOffset();
         long length = entry.getCompressedSize();
         return new FileVersion(FileVersion.Mode.of(entry.getUnixMode()), entry.getSize(), () -> {
-            var raw = range(FileChannel.open(archive), offset, length);
+            var raw = range(archive.open(), offset, length);
             return stored ? raw : new InflaterInputStream(raw, new Inflater(true), 8 << 10) {
                 @Override
                 public void close() throws IOException {
