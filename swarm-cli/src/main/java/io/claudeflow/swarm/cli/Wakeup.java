@@ -17,7 +17,8 @@ final class Wakeup {
             "status|usage|get|describe|logs|events|topology|task (list|keep|items|correct|logs|diff|download|graph|chat)"
                     + "|memory (get|list)|knowledge (show|corrections)|decision (list|show|explain|recount)");
     /** They start the swarm themselves, when they need it, or also work without one. */
-    private static final Pattern INDEPENDENT = Pattern.compile("fix|extract|mcp|monitoring .*|autoscale simulate");
+    private static final Pattern INDEPENDENT = Pattern
+            .compile("fix|extract|console|mcp|monitoring .*|autoscale simulate");
     /** What they print is of no use once the swarm has stopped. */
     private static final Set<String> FOR_OTHER_CLIENTS = Set.of("token", "endpoint");
 

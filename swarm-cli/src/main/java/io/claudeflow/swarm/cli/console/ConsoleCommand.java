@@ -3,8 +3,6 @@ package io.claudeflow.swarm.cli.console;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
-import io.claudeflow.swarm.client.connection.SwarmConnection;
-import io.claudeflow.swarm.client.task.Services;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -13,7 +11,8 @@ import picocli.CommandLine.Option;
 
 /** {@code swarm console}. */
 @Command(name = "console", description = {
-    "Open a web page that shows the swarm live, and lets you work with its tasks and votes.",
+    "Open a web page that turns documents into a checked table, and shows the swarm live.",
+    "It starts the local swarm if none runs, and again if that stops.",
     "It listens on 127.0.0.1 until you press Ctrl-C, and has the rights of your kubeconfig."})
 public final class ConsoleCommand implements Callable<Integer> {
 
@@ -34,22 +33,19 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-
         var terminal = context.terminal();
-        try (var api = where.api(context)) {
-            var cluster = where.cluster(api);
-
-            var link = new ConsoleServer(new SwarmConnection(api, cluster, Services::openAtLeader),
-                    next -> terminal.say("A browser has signed in. The link for another one is " + next)).listen(port)
-                    .await();
-            terminal.say("The console of " + cluster.name() + " runs until you press Ctrl-C. This link works once:");
-            terminal.line(link);
-            if (!printOnly && terminal.interactive()) {
-                open(link);
-            }
-            Thread.currentThread().join();
-            return ExitCode.OK;
+        var swarm = ConsoleSwarm.open(context, where.selection());
+        var link = new ConsoleServer(swarm,
+                next -> terminal.say("A browser has signed in. The link for another one is " + next)).listen(port)
+                .await();
+        terminal.say(
+                "The console of " + swarm.connection().name() + " runs until you press Ctrl-C. This link works once:");
+        terminal.line(link);
+        if (!printOnly && terminal.interactive()) {
+            open(link);
         }
+        swarm.keepRunning();
+        return ExitCode.OK;
     }
 
     private void open(String link) {

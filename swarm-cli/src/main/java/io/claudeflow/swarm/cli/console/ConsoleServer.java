@@ -34,6 +34,7 @@ final class ConsoleServer {
     private static final int MAX_BODY_BYTES = 2 << 20;
 
     private final Loopback loopback = new Loopback();
+    private final ConsoleSwarm own;
     private final SwarmConnection swarm;
     private final Consumer<String> links;
     private final Sessions sessions = new Sessions();
@@ -41,9 +42,9 @@ final class ConsoleServer {
     private volatile String url = "";
 
     /** @param links gets the link for the next browser each time that one has been used */
-    public ConsoleServer(SwarmConnection swarm, Consumer<String> links) {
-
-        this.swarm = swarm;
+    ConsoleServer(ConsoleSwarm own, Consumer<String> links) {
+        this.own = own;
+        this.swarm = own.connection();
         this.links = links;
     }
 
@@ -77,7 +78,8 @@ final class ConsoleServer {
         Routes.add(router, "GET /api/changes")
                 .handler(signedIn)
                 .handler(routing -> new ChangeStream(swarm, routing.response()).start());
-        Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm, tables).all(), new SwarmEndpoints(swarm).all())
+        Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm, tables).all(), new SwarmEndpoints(swarm).all(),
+                new ModelEndpoints(own).all())
                 .forEach(endpoints -> endpoints.forEach(
                         (name, endpoint) -> Routes.add(router, name)
                                 .handler(signedIn)

@@ -173,6 +173,14 @@ public record ModelList(KubeObject cluster) {
                         .toList();
     }
 
+    /** The names that {@link #select} accepts, beginning with those of the default models. */
+    public List<String> selectable() {
+        return Stream.concat(namedDefaults().stream(), all().stream().map(ModelList::name))
+                .distinct()
+                .filter(name -> isListed(name) || isImplied(List.of(name)))
+                .toList();
+    }
+
     /** The default models in their order, and then the others; empty if the swarm has none with a name. */
     public String summary() {
         var first = namedDefaults();

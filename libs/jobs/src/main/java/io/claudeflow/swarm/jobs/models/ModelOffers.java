@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** Asks a person for a model, and offers the keys and servers that the environment names. It contacts none of them. */
 public final class ModelOffers {
     /** @param provider the part of PROVIDER/MODEL before the model; empty for a server with an endpoint */
-    record Offer(String label, String provider, @Nullable String endpoint, @Nullable String keyVariable) {}
+    public record Offer(String label, String provider, @Nullable String endpoint, @Nullable String keyVariable) {
+        public WantedModel model(String name) {
+            return new WantedModel(provider + name, endpoint, keyVariable);
+        }
+    }
 
     private ModelOffers() {}
 
@@ -35,13 +39,10 @@ public final class ModelOffers {
         var offer = numbered.get(answer);
         return offer == null
                 ? new WantedModel(answer)
-                : new WantedModel(
-                        offer.provider()
-                                + listener.ask("Enter the name of the model:").orElseThrow(ModelOffers::missing),
-                        offer.endpoint(), offer.keyVariable());
+                : offer.model(listener.ask("Enter the name of the model:").orElseThrow(ModelOffers::missing));
     }
 
-    static List<Offer> of(Caller caller) {
+    public static List<Offer> of(Caller caller) {
         var offers = new ArrayList<Offer>();
         var server = Optional.ofNullable(caller.variable("OPENAI_BASE_URL"))
                 .orElse(caller.variable("OPENAI_API_BASE"));

@@ -187,6 +187,26 @@ public record ModelSetting(KubeApi api) {
         });
     }
 
+    /** Gives one model the settings that it had in an earlier SwarmCluster, or removes the model if it had none. Other models stay as they are. */
+    void restore(KubeObject earlier, JsonNode model) {
+        var _ = update(new Clusters(api, earlier.namespace()).choose(earlier.name()), (present, patch) -> {
+            var before = new ModelList(earlier).listed();
+            var entries = new ModelList(present).listed()
+                    .stream()
+                    .flatMap(entry -> ModelList.isSame(entry, model)
+                            ? before.stream().filter(old -> ModelList.name(old).equals(ModelList.name(entry)))
+                            : Stream.of(entry))
+                    .toList();
+            patch.withObjectProperty("spec").set("languageModels", entries.isEmpty() ? null : patch.arrayNode().addAll(entries));
+            var template = present.json().at(LLM);
+            if (template.isObject() && ModelList.isSame(template, model)) {
+                var old = earlier.json().at(LLM);
+                patch.withObject("/spec/agentTemplate").set("llm", old.isObject() ? replacing(template, old) : null);
+                patch.withObject("/metadata/annotations").put(CHOSEN, earlier.map("metadata.annotations").get(CHOSEN));
+            }
+        });
+    }
+
     /** Changes nothing. Throws Forbidden for a user who may not change the SwarmCluster. */
     void requireRight(KubeObject cluster) {
         var _ = api.patch(path(cluster) + "&dryRun=All", JsonNodeFactory.instance.objectNode());

@@ -45,11 +45,35 @@ final class ProviderKeys {
         Usage.require(stored.add(secret) || before.equals(Optional.of(key)),
                 "the swarm keeps one key for " + endpoint + ", but " + variable
                         + " has another than the model before; give both the same --key-env");
-        api.send("PATCH", secrets() + "/" + secret + ModelSetting.FIELD_MANAGER + "&force=true",
-                "application/apply-patch+yaml", manifest(secret, key));
+        write(secret, key);
         replaced |= before.isPresent() && !before.get().equals(key);
         caller.listener().say("The key for " + endpoint + " is in the Secret " + secret + ".");
         return secret;
+    }
+
+    private void write(String secret, String key) {
+        api.send("PATCH", secrets() + "/" + secret + ModelSetting.FIELD_MANAGER + "&force=true",
+                "application/apply-patch+yaml", manifest(secret, key));
+    }
+
+    /** The key that {@link #store} would replace. */
+    Optional<String> storedFor(String endpoint) {
+        return read(secretFor(endpoint), "apiKey");
+    }
+
+    /**
+     * Undoes {@link #store}.
+     *
+     * @param earlier null: the endpoint had no key
+     */
+    void restore(String endpoint, @Nullable String earlier) {
+        var secret = secretFor(endpoint);
+        if (earlier == null) {
+            api.find(secrets() + "/" + secret).ifPresent(found -> api.delete(secrets() + "/" + secret, found.uid()));
+        } else if (!storedFor(endpoint).equals(Optional.of(earlier))) {
+            write(secret, earlier);
+            replaced = true;
+        }
     }
 
     /** Stores a new key for a model that the gateway serves already. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,11 +28,11 @@ public final class SwarmConnection {
     /** A replaced client stays open for this long, because other requests may still use its port forwarding. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(6);
 
-    private final KubeApi api;
     private final String namespace;
-    private final String name;
     private final Opener opener;
     private final Map<String, Opened> clients = new HashMap<>();
+    private volatile KubeApi api;
+    private volatile String name;
 
     /** Opens a client with a new token. */
     @FunctionalInterface
@@ -55,6 +56,16 @@ public final class SwarmConnection {
         this.opener = opener;
     }
 
+    /** Goes on with a swarm that has restarted, whose addresses and tokens are new. Closes the earlier client of the API server. */
+    public synchronized void reconnect(KubeApi newApi, KubeObject cluster) {
+        var earlier = api;
+        api = newApi;
+        name = cluster.name();
+        List.copyOf(clients.keySet()).forEach(this::forget);
+        earlier.close();
+    }
+
+    /** The client is replaced by {@link #reconnect}, so a caller does not keep it. */
     public KubeApi api() {
         return api;
     }
