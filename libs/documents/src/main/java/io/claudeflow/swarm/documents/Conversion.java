@@ -38,11 +38,26 @@ public final class Conversion {
         /** Writes a PDF with some of the pages. */
         PDF_PAGES,
         /** Scales a picture to what providers take, turns it upright, and removes its tags. */
-        PICTURE
+        PICTURE,
+        /** The same as {@link #SECTIONS}, but every page of a PDF has its file as its source. */
+        SHOWN_FILES,
+        /** Counts the pages of a PDF or a picture. */
+        PAGE_COUNT,
+        /** Writes the text of a PDF's page and the boxes of its characters, as JSON. */
+        PAGE_TEXT,
+        /** Draws a page of a PDF or a picture for a person, as JPEG. */
+        SHOWN_PAGE
     }
 
-    /** @param pages those that the job copies or renders, counted from 0 */
-    public record Request(Job job, String name, List<Integer> pages) {}
+    /**
+     * @param pages those that the job copies or renders, counted from 0
+     * @param turn how far {@link Job#SHOWN_PAGE} turns the page clockwise, in degrees
+     */
+    public record Request(Job job, String name, List<Integer> pages, int turn) {
+        public Request(Job job, String name, List<Integer> pages) {
+            this(job, name, pages, 0);
+        }
+    }
 
     /** Some bytes of the output. */
     public record Span(long offset, long length) {}

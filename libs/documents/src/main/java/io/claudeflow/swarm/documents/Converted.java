@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The result of one conversion. Its file has no name on the disk, so that it is gone when the agent is killed. One thread. */
-final class Converted implements Closeable {
+public final class Converted implements Closeable {
     private final Conversion.Reply reply;
     private final FileVersion input;
     private final @Nullable RandomAccessFile output;
@@ -30,7 +30,7 @@ final class Converted implements Closeable {
     }
 
     /** Blocks. Throws IOException with a sentence that names the file and the cause. */
-    static Converted of(Conversion.Request request, FileVersion file, BooleanSupplier wanted) throws IOException {
+    public static Converted of(Conversion.Request request, FileVersion file, BooleanSupplier wanted) throws IOException {
         if (file.size() > Conversion.MAX_FILE_BYTES) {
             throw new IOException(request.name() + " " + Conversion.TOO_LARGE);
         }
@@ -42,16 +42,16 @@ final class Converted implements Closeable {
         return result;
     }
 
-    Conversion.Reply reply() {
+    public Conversion.Reply reply() {
         return reply;
     }
 
     /** The input, if that could be used as it is. */
-    FileVersion file() throws IOException {
+    public FileVersion file() throws IOException {
         return output == null ? input : part(new Conversion.Span(0, output.length()));
     }
 
-    FileVersion part(Conversion.Span span) {
+    public FileVersion part(Conversion.Span span) {
         return FileVersion.of(Objects.requireNonNull(output).getChannel(), span.offset(), span.length());
     }
 
@@ -92,7 +92,7 @@ final class Converted implements Closeable {
     }
 
     /** Returns the text that a model gets of some of the sections. */
-    String text(Predicate<Passage> included) throws IOException {
+    public String text(Predicate<Passage> included) throws IOException {
         return text(passages(), included);
     }
 

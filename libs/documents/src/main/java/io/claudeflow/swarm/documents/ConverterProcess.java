@@ -23,6 +23,9 @@ final class ConverterProcess {
     private static final String MAIN = "io.claudeflow.swarm.documents.convert.Main";
     private static final int HEAP_MIB = 512;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+    /** A person pauses between two pages, and a new process needs seconds for its first one. */
+    private static final Duration IDLE_TIMEOUT_FOR_PERSON = Duration.ofMinutes(15);
     private static final long POLL_MILLIS = 200;
     /** The exit code of the JVM's option ExitOnOutOfMemoryError. */
     private static final int OUT_OF_MEMORY = 3;
@@ -31,6 +34,7 @@ final class ConverterProcess {
     private final Path folder;
     private final Process process;
     private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+    private boolean servesPerson;
 
     ConverterProcess() throws IOException {
         // A swarm may outlive the TMPDIR of the command that has started it.
@@ -72,6 +76,11 @@ final class ConverterProcess {
         return process.isAlive();
     }
 
+    /** How long the process is kept while it has no work. */
+    Duration idleTimeout() {
+        return servesPerson ? IDLE_TIMEOUT_FOR_PERSON : IDLE_TIMEOUT;
+    }
+
     /** Where the last conversion has left its result, if it has one. */
     Path output() {
         return folder.resolve(Conversion.OUTPUT);
@@ -79,6 +88,7 @@ final class ConverterProcess {
 
     /** After an exception, the process has to be stopped. Throws CancellationException once the result is no longer wanted. */
     Conversion.Reply convert(Conversion.Request request, FileVersion file, BooleanSupplier wanted) throws IOException {
+        servesPerson |= request.job() == Conversion.Job.SHOWN_PAGE;
         Files.deleteIfExists(output());
         try (var input = Files.newOutputStream(folder.resolve(Conversion.INPUT))) {
             file.copyTo(input);

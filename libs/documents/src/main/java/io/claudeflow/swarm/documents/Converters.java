@@ -1,7 +1,6 @@
 package io.claudeflow.swarm.documents;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -11,7 +10,6 @@ import java.util.function.BooleanSupplier;
 
 /** The converter processes that all agents of this JVM share. They start when they are needed, and end when they have been idle for a while. */
 final class Converters {
-    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
     /** With at least two, one file that takes long does not hold up the others. */
     private static final Semaphore FREE = new Semaphore(
             Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 4), true);
@@ -57,7 +55,7 @@ final class Converters {
     private static void release(ConverterProcess process) {
         var idle = new Idle(process, System.nanoTime());
         IDLE.addFirst(idle);
-        CompletableFuture.delayedExecutor(IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
+        CompletableFuture.delayedExecutor(process.idleTimeout().toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
             if (IDLE.remove(idle)) {
                 process.stop();
             }

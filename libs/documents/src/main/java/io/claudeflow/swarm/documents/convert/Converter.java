@@ -3,8 +3,10 @@ package io.claudeflow.swarm.documents.convert;
 import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.documents.Document;
 import io.claudeflow.swarm.documents.DocumentKind;
+import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 
@@ -14,6 +16,8 @@ final class Converter {
     private static final double PAGE_PIXELS = 2e6;
     /** For A4, this is 227 pixels to the inch, so that print of 5 points is 16 pixels high. */
     private static final double FINE_PAGE_PIXELS = 5e6;
+    /** For A4, this is 176 pixels to the inch, so that a person can read print of 5 points. */
+    private static final double SHOWN_PAGE_PIXELS = 3e6;
 
     private Converter() {}
 
@@ -23,7 +27,8 @@ final class Converter {
         var warnings = new ArrayList<String>();
         try {
             return switch (request.job()) {
-                case SECTIONS, UNCHANGED_SECTIONS, CHANGED_SECTIONS, MISREAD_SECTIONS -> readSections(request, folder);
+                case SECTIONS, UNCHANGED_SECTIONS, CHANGED_SECTIONS, MISREAD_SECTIONS, SHOWN_FILES ->
+                    readSections(request, folder);
                 case PDF_CHECK -> PdfFiles.prepare(input, output);
                 case PDF_PAGES -> {
                     PdfFiles.copyPages(input, request.pages().getFirst(), request.pages().getLast() + 1, output);
@@ -32,7 +37,7 @@ final class Converter {
                 case PAGE_PICTURES, FINE_PAGES, PAGES_WITHOUT_TEXT -> {
                     double pixels = request.job() == Conversion.Job.PAGE_PICTURES ? PAGE_PIXELS : FINE_PAGE_PIXELS;
                     try (var sections = new SectionWriter(output)) {
-                        if (DocumentKind.of(request.name(), FileVersion.of(input)) == DocumentKind.PDF) {
+                        if (isPdf(request, input)) {
                             PdfFiles.render(input, request.pages(), pixels,
                                     request.job() != Conversion.Job.PAGES_WITHOUT_TEXT, sections, warnings::add);
                         } else {
@@ -43,10 +48,28 @@ final class Converter {
                 }
                 case PICTURE -> Conversion.Reply.of(Pictures.prepare(input, output, warnings::add),
                         Pictures.pages(input), warnings);
+                case PAGE_COUNT -> Conversion.Reply.of("",
+                        isPdf(request, input) ? PdfFiles.pages(input) : Pictures.pages(input), warnings);
+                case PAGE_TEXT -> {
+                    Files.writeString(output, Json.write(PdfFiles.text(input, request.pages().getFirst())));
+                    yield Conversion.Reply.of("application/json", 1, warnings);
+                }
+                case SHOWN_PAGE -> {
+                    int index = request.pages().getFirst();
+                    Files.write(output,
+                            isPdf(request, input)
+                                    ? PdfFiles.draw(input, index, SHOWN_PAGE_PIXELS, request.turn())
+                                    : Pictures.draw(input, index, SHOWN_PAGE_PIXELS, request.turn()));
+                    yield Conversion.Reply.of("image/jpeg", 1, warnings);
+                }
             };
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError e) {
             return Conversion.Reply.failed(UnreadableException.explain(request.name(), e));
         }
+    }
+
+    private static boolean isPdf(Conversion.Request request, Path input) throws IOException {
+        return DocumentKind.of(request.name(), FileVersion.of(input)) == DocumentKind.PDF;
     }
 
     private static Conversion.Reply readSections(Conversion.Request request, Path folder) throws IOException {
@@ -58,7 +81,8 @@ final class Converter {
         }
         try (var sections = new SectionWriter(folder.resolve(Conversion.OUTPUT))) {
             var misreadings = request.job() == Conversion.Job.MISREAD_SECTIONS ? new Misreadings() : null;
-            var content = new ItemContent(folder, sections, misreadings);
+            var content = new ItemContent(folder, sections, misreadings,
+                    request.job() == Conversion.Job.SHOWN_FILES);
             var warnings = content.read(request.name(), input);
             if (onlyUnchanged && content.showsFormulas()) {
                 return Conversion.Reply.failed(request.name() + " has formulas without results");

@@ -26,6 +26,7 @@ final class ItemContent {
     private final Path folder;
     private final SectionWriter output;
     private final @Nullable Misreadings misreadings;
+    private final boolean copiesPdfs;
     private final UnpackLimits limits = new UnpackLimits();
     /** For each warning, the files that it concerns. The item's own file has the empty name. */
     private final Map<String, List<String>> warnings = new LinkedHashMap<>();
@@ -37,8 +38,12 @@ final class ItemContent {
         void run() throws IOException;
     }
 
-    /** @param misreadings sees each office file, web page and mail of the item; null: nobody asks how they were misread */
-    ItemContent(Path folder, SectionWriter output, @Nullable Misreadings misreadings) {
+    /**
+     * @param misreadings sees each office file, web page and mail of the item; null: nobody asks how they were misread
+     * @param copiesPdfs whether the output has each PDF itself, and not only those with pictures
+     */
+    ItemContent(Path folder, SectionWriter output, @Nullable Misreadings misreadings, boolean copiesPdfs) {
+        this.copiesPdfs = copiesPdfs;
         this.misreadings = misreadings;
         this.folder = folder;
         this.output = output;
@@ -94,7 +99,7 @@ final class ItemContent {
                 limits.addBytes(unpackedSize(file));
             }
             switch (kind) {
-                case PDF -> PdfText.read(label, file, output, attachments, warn);
+                case PDF -> PdfText.read(label, file, copiesPdfs, output, attachments, warn);
                 case PICTURE -> {
                     int pages = Pictures.pages(file);
                     var source = output.copy(file);

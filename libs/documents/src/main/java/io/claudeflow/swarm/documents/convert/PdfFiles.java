@@ -6,6 +6,8 @@ import io.claudeflow.swarm.documents.PageNumbers;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.convert.pdf.BundledFont;
 import io.claudeflow.swarm.documents.convert.pdf.PagePictures;
+import io.claudeflow.swarm.documents.convert.pdf.PageReader;
+import io.claudeflow.swarm.documents.page.PageText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -86,6 +88,28 @@ final class PdfFiles {
         if (!incomplete.isEmpty()) {
             warnings.accept(Gaps.certain("a picture on " + PageNumbers.describe(incomplete)
                     + " cannot be decoded, so the model did not get it"));
+        }
+    }
+
+    static int pages(Path file) throws IOException {
+        try (var pdf = open(file)) {
+            return pdf.getNumberOfPages();
+        }
+    }
+
+    /** The index counts from 0. */
+    static PageText text(Path file, int index) throws IOException {
+        try (var pdf = open(file)) {
+            return new PageReader(pdf).readWithBoxes(pdf.getPage(index));
+        }
+    }
+
+    /** Returns a page as JPEG, turned clockwise by so many degrees beyond its own rotation. The index counts from 0. */
+    static byte[] draw(Path file, int index, double pixels, int turn) throws IOException {
+        try (var pdf = open(file)) {
+            var page = pdf.getPage(index);
+            page.setRotation(page.getRotation() + turn);
+            return new PagePictures(pdf, pixels, true).render(index).bytes();
         }
     }
 

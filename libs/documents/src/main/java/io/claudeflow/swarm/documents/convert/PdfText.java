@@ -32,9 +32,12 @@ final class PdfText {
 
     private PdfText() {}
 
-    /** @param label the name of an attachment; empty: the PDF is the item's own file */
-    static void read(String label, Path file, SectionWriter output, Attachments attachments, Findings warnings)
-            throws IOException {
+    /**
+     * @param label the name of an attachment; empty: the PDF is the item's own file
+     * @param copied whether every page has the PDF as its source, and not only a page that a model has to see
+     */
+    static void read(String label, Path file, boolean copied, SectionWriter output, Attachments attachments,
+            Findings warnings) throws IOException {
         try (var pdf = PdfFiles.open(file)) {
             if (pdf.getDocumentCatalog().getCOSObject().getBoolean("NeedsRendering", false)) {
                 throw new UnreadableException(
@@ -70,7 +73,7 @@ final class PdfText {
                         + " that the PDF has but does not show");
                 warnings.changed(ReadingChange.UNSHOWN_TEXT);
             }
-            var source = scans.isEmpty() && pages.stream().allMatch(page -> page.inset() == null)
+            var source = !copied && scans.isEmpty() && pages.stream().allMatch(page -> page.inset() == null)
                     ? null
                     : output.copy(file);
             for (int at = 0; at < pages.size(); at++) {
@@ -79,7 +82,7 @@ final class PdfText {
                 // A page with much text on a background picture is looked up like any other.
                 boolean scan = (rendered || page.graphics() == PageContent.Graphics.JPEG_2000)
                         && PageContent.isLittle(page.text());
-                output.add(new Passage(label, at + 1, page.text(), scan), rendered ? source : null,
+                output.add(new Passage(label, at + 1, page.text(), scan), rendered || copied ? source : null,
                         page.inset() == null
                                 ? null
                                 : new Conversion.Inset(page.inset(), Objects.requireNonNull(source)));

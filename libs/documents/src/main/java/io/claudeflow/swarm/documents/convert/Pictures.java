@@ -10,6 +10,7 @@ import com.drew.metadata.xmp.XmpDirectory;
 import io.claudeflow.swarm.documents.DocumentKind;
 import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.Passage;
+import io.claudeflow.swarm.documents.convert.pdf.PagePictures;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.awt.Color;
 import java.awt.Dimension;
@@ -79,6 +80,16 @@ final class Pictures {
             var bytes = encode(picture, scale(picture, pixels), "jpeg");
             output.add(new Passage("", index + 1, "", true), output.write(bytes));
         }
+    }
+
+    /** Returns a page as JPEG with at most so many pixels, turned clockwise by so many degrees beyond what its tags say. The index counts from 0. */
+    static byte[] draw(Path file, int index, double pixels, int turn) throws IOException {
+        var picture = read(file, reader -> decode(reader, index, tags(file), _ -> {}));
+        return PagePictures.jpeg(Thumbnails.of(picture)
+                .scale(scale(picture, pixels))
+                .rotate(turn)
+                .imageType(BufferedImage.TYPE_3BYTE_BGR)
+                .asBufferedImage());
     }
 
     private static Dimension size(Path file) throws IOException {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the text of a page with spaces that keep its columns aligned. */
 public final class PageLayout {
@@ -17,18 +18,22 @@ public final class PageLayout {
     /** Lines that are further apart than this multiple of the font's size get an empty line between them. */
     private static final double PARAGRAPH_DISTANCE = 2;
 
+    private final List<List<Line>> blocks;
+
     private record Placed(Word cell, StringBuilder line) {}
 
     private record End(double right, int column) {}
 
-    private PageLayout() {}
+    private PageLayout(List<List<Line>> blocks) {
+        this.blocks = blocks;
+    }
 
     /**
      * @param glyphs in the order in which they are drawn, without spaces
      * @param entries what was filled in, such as the values of a form's fields
      * @param rules the horizontal and the vertical lines
      */
-    public static String text(List<Word> glyphs, List<Word> entries, List<Rectangle2D> rules) {
+    public static PageLayout of(List<Word> glyphs, List<Word> entries, List<Rectangle2D> rules) {
         var distinct = new ArrayList<Word>(glyphs.size());
         for (var glyph : glyphs) {
             if (!distinct.isEmpty() && glyph.repeats(distinct.getLast())) {
@@ -42,10 +47,32 @@ public final class PageLayout {
         var words = new ArrayList<>(Word.joinWhere(distinct,
                 (glyph, next) -> glyph.touches(next) && (!glyph.text().equals("_") || next.text().equals("_")), ""));
         words.addAll(entries);
-        return ProseColumns.blocks(Line.of(words))
-                .stream()
-                .map(PageLayout::aligned)
-                .collect(Collectors.joining("\n\n"));
+        return new PageLayout(ProseColumns.blocks(Line.of(words)));
+    }
+
+    public String text() {
+        return blocks.stream().map(PageLayout::aligned).collect(Collectors.joining("\n\n"));
+    }
+
+    /** Returns where each character of the {@link #text} stands, in the same order. The blanks between cells and lines are left out. */
+    public Stream<Word> characters() {
+        return blocks.stream()
+                .flatMap(List::stream)
+                .flatMap(line -> line.cells().stream())
+                .flatMap(PageLayout::inReadingOrder);
+    }
+
+    private static Stream<Word> inReadingOrder(Word cell) {
+        var characters = cell.characters().toArray(Word[]::new);
+        if (needsReordering(cell.text())) {
+            var bidi = bidi(cell.text());
+            var levels = new byte[characters.length];
+            for (int at = 0; at < levels.length; at++) {
+                levels[at] = (byte) bidi.getLevelAt(at);
+            }
+            Bidi.reorderVisually(levels, 0, characters, 0, levels.length);
+        }
+        return Stream.of(characters);
     }
 
     /**
@@ -87,20 +114,28 @@ public final class PageLayout {
 
     /** Converts between the order in which Arabic or Hebrew text stands, and that in which it is read. Other text stays as it is. */
     public static String reorder(String text) {
-        if (!Bidi.requiresBidi(text.toCharArray(), 0, text.length())) {
+        if (!needsReordering(text)) {
             return text;
         }
-        long leftToRight = text.codePoints()
-                .filter(letter -> Character.getDirectionality(letter) == Character.DIRECTIONALITY_LEFT_TO_RIGHT)
-                .count();
-        var bidi = new Bidi(text,
-                2 * leftToRight > text.codePoints().filter(Character::isLetter).count()
-                        ? Bidi.DIRECTION_LEFT_TO_RIGHT
-                        : Bidi.DIRECTION_RIGHT_TO_LEFT);
+        var bidi = bidi(text);
         // Some programs store the bracket that is meant, and others the one that is seen.
         var mirrored = reorder(text, bidi, true);
         var plain = reorder(text, bidi, false);
         return opensFirst(plain) && !opensFirst(mirrored) ? plain : mirrored;
+    }
+
+    private static boolean needsReordering(String text) {
+        return Bidi.requiresBidi(text.toCharArray(), 0, text.length());
+    }
+
+    private static Bidi bidi(String text) {
+        long leftToRight = text.codePoints()
+                .filter(letter -> Character.getDirectionality(letter) == Character.DIRECTIONALITY_LEFT_TO_RIGHT)
+                .count();
+        return new Bidi(text,
+                2 * leftToRight > text.codePoints().filter(Character::isLetter).count()
+                        ? Bidi.DIRECTION_LEFT_TO_RIGHT
+                        : Bidi.DIRECTION_RIGHT_TO_LEFT);
     }
 
     private static boolean opensFirst(String text) {

@@ -12,9 +12,10 @@ import java.util.function.BiPredicate;
  * @param size the size of its font
  * @param spaceAfter whether the file has a space after it
  * @param borderAfter whether a line of a table follows it closely
+ * @param parts the words from which it was joined, from left to right; empty: it is a glyph or an entry of a form
  */
 public record Word(String text, double left, double right, double baseline, double size, boolean spaceAfter,
-        boolean borderAfter) {
+        boolean borderAfter, List<Word> parts) {
     /** The share of the font's size from which a gap separates two words. A narrower one is kerning. */
     private static final double WORD_GAP = 0.12;
     /** A space that takes less room than this share is drawn over other text, as spreadsheets do to align numbers. */
@@ -22,15 +23,15 @@ public record Word(String text, double left, double right, double baseline, doub
     private static final double MAX_OVERLAP = 0.3;
 
     public Word(String text, double left, double right, double baseline, double size, boolean spaceAfter) {
-        this(text, left, right, baseline, size, spaceAfter, false);
+        this(text, left, right, baseline, size, spaceAfter, false, List.of());
     }
 
     Word withText(String other) {
-        return new Word(other, left, right, baseline, size, spaceAfter, borderAfter);
+        return new Word(other, left, right, baseline, size, spaceAfter, borderAfter, parts);
     }
 
     Word beforeBorder() {
-        return new Word(text, left, right, baseline, size, spaceAfter, true);
+        return new Word(text, left, right, baseline, size, spaceAfter, true, parts);
     }
 
     /** The distance to a word on its right, as a share of the larger font's size. */
@@ -67,7 +68,25 @@ public record Word(String text, double left, double right, double baseline, doub
             right = Math.max(right, part.right);
         }
         return new Word(text.toString(), parts.getFirst().left, right, largest.baseline, largest.size,
-                parts.getLast().spaceAfter, parts.getLast().borderAfter);
+                parts.getLast().spaceAfter, parts.getLast().borderAfter, parts);
+    }
+
+    /** Returns one word for each character of the text. A separator has the place of the character after it. */
+    List<Word> characters() {
+        var placed = parts.stream().flatMap(part -> part.characters().stream()).toList();
+        var characters = new ArrayList<Word>(text.length());
+        double width = (right - left) / text.length();
+        int next = 0;
+        for (int at = 0; at < text.length(); at++) {
+            var character = text.substring(at, at + 1);
+            if (next == placed.size()) {
+                characters.add(new Word(character, left + at * width, left + (at + 1) * width, baseline, size, false));
+            } else {
+                characters.add(placed.get(next).withText(character));
+                next += placed.get(next).text.equals(character) ? 1 : 0;
+            }
+        }
+        return characters;
     }
 
     /** An exponent, or the mark of a footnote, would otherwise become a further digit of the number. */

@@ -17,8 +17,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what the recognised text of pictures says in place of a value that it does not have. Only one thread may use it. */
-final class PictureReading {
+public final class PictureReading {
     private static final String SEEMS = "the picture seems to say ";
+    private static final String OR = " or ";
+    private static final Pattern QUOTE = Pattern.compile(SEEMS + "(?:\"(.+)\"|([^;]+))");
     /** Bounds the time for an answer with many values that are not found. */
     private static final int MAX_COMPARISONS = 200_000;
     private static final int MAX_WORDS_OF_TEXT = 24;
@@ -94,6 +96,15 @@ final class PictureReading {
             case Term.Numeral _,Term.Spelled _,Term.Year _ -> Optional.<String>empty();
         };
         return reading.map(text -> SEEMS + text);
+    }
+
+    /** Returns the readings that a {@link #doubt} names, as the picture writes them. Another doubt has none. */
+    public static List<String> quotedIn(String doubt) {
+        var quote = QUOTE.matcher(doubt);
+        if (!quote.find()) {
+            return List.of();
+        }
+        return quote.group(1) != null ? List.of(quote.group(1)) : List.of(quote.group(2).split(OR, -1));
     }
 
     private static Optional<String> text(AnswerValues.Value value) {
@@ -194,6 +205,6 @@ final class PictureReading {
         counts.values().removeIf(count -> count < most);
         return counts.isEmpty() || counts.size() > 2
                 ? Optional.empty()
-                : Optional.of(String.join(" or ", counts.keySet()));
+                : Optional.of(String.join(OR, counts.keySet()));
     }
 }

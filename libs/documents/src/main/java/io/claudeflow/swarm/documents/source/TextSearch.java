@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Finds all wanted texts in one pass over a section. The sorted texts serve as a trie. A line consists of cells that are at least two spaces
  * apart, and a match that is open at the end of a cell continues both in the next cell and in the cell below.
  */
-final class TextSearch {
+public final class TextSearch {
     /** The lines of another column may lie between two lines of a column. */
     private static final int MAX_LINES_DOWN = 3;
     /** Bounds the work for each word in a text that repeats itself. */
@@ -54,7 +54,7 @@ final class TextSearch {
     }
 
     /** Returns the text without case, spaces and punctuation. A decimal sign stays, because 12.5 kg is not 125 kg. */
-    static String fold(String value) {
+    public static String fold(String value) {
         var folded = new StringBuilder();
         int at = 0;
         while (at < value.length()) {

@@ -13,7 +13,7 @@ final class Converting {
     static String text(String name, Path file, Consumer<String> warnings) throws IOException {
         var output = file.resolveSibling("output");
         try (var sections = new SectionWriter(output)) {
-            new ItemContent(Objects.requireNonNull(file.getParent()), sections, null).read(name, file)
+            new ItemContent(Objects.requireNonNull(file.getParent()), sections, null, false).read(name, file)
                     .forEach(warnings);
         }
         return Files.readString(output);

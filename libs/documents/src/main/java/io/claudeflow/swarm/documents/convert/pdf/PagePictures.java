@@ -59,6 +59,11 @@ public final class PagePictures extends PDFRenderer {
                 MAX_SIDE / Math.max(box.getWidth(), box.getHeight()));
         incomplete = false;
         lacksText = false;
+        return new Jpeg(jpeg(draw(index, (float) scale)), incomplete, lacksText);
+    }
+
+    /** Encodes the picture of a page. */
+    public static byte[] jpeg(BufferedImage picture) throws IOException {
         var bytes = new ByteArrayOutputStream();
         var writer = ImageIO.getImageWritersByFormatName("jpeg").next();
         try (var out = new MemoryCacheImageOutputStream(bytes)) {
@@ -66,11 +71,11 @@ public final class PagePictures extends PDFRenderer {
             settings.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
             settings.setCompressionQuality(JPEG_QUALITY);
             writer.setOutput(out);
-            writer.write(null, new IIOImage(draw(index, (float) scale), null, null), settings);
+            writer.write(null, new IIOImage(picture, null, null), settings);
         } finally {
             writer.dispose();
         }
-        return new Jpeg(bytes.toByteArray(), incomplete, lacksText);
+        return bytes.toByteArray();
     }
 
     /** The order BGR is the one that the JPEG encoder takes without a conversion. */

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.documents.convert.pdf;
 
+import io.claudeflow.swarm.documents.PictureKind;
+import io.claudeflow.swarm.documents.page.PageText;
 import java.awt.geom.Rectangle2D;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -9,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.pdfbox.contentstream.operator.Operator;
 import org.apache.pdfbox.cos.COSBase;
 import org.apache.pdfbox.cos.COSDictionary;
@@ -49,6 +52,7 @@ public final class PageReader extends PDFTextStripper {
     private final List<TextPosition> glyphs = new ArrayList<>();
     private final IdentityHashMap<TextPosition, Float> letterSpacing = new IdentityHashMap<>();
     private int unknownGlyphs;
+    private List<PlacedGlyphs> placed = List.of();
 
     public PageReader(PDDocument pdf) {
         document = pdf;
@@ -81,12 +85,36 @@ public final class PageReader extends PDFTextStripper {
             }
         }
         var sorted = unshown.sort(glyphs);
-        var text = new PageWords(page, graphics.rules(), glyph -> letterSpacing.getOrDefault(glyph, 0f))
-                .text(sorted.shown(), entries);
+        placed = new PageWords(page, graphics.rules(), glyph -> letterSpacing.getOrDefault(glyph, 0f))
+                .byDirection(sorted.shown(), entries);
+        var text = placed.stream()
+                .map(part -> part.layout().text())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("\n\n"));
         // Without a table from its glyphs to Unicode, a font gives only nonsense.
         boolean illegible = unknownGlyphs > glyphs.size() / 3;
         var kind = graphics.classify(text, illegible || marked);
         return new PageContent((text + comments).replace("\0", ""), kind, graphics.inset(kind), sorted.unshown());
+    }
+
+    /** Returns the text that {@link #read} gives, with the places of its characters. */
+    public PageText readWithBoxes(PDPage page) throws IOException {
+        var content = read(page);
+        var boxes = placed.stream().flatMap(part -> part.boxes(page)).limit(PageText.MAX_CHARS).toList();
+        var picture = content.inset();
+        if (picture == null && content.graphics() == PageContent.Graphics.PICTURE) {
+            picture = PageContent.isLittle(content.text()) ? PictureKind.SCAN : PictureKind.BACKGROUND;
+        }
+        return new PageText(content.text().substring(0, Math.min(content.text().length(), PageText.MAX_CHARS)), boxes,
+                picture == PictureKind.SCAN ? 0 : turn(page), picture);
+    }
+
+    /** How far the page has to be turned clockwise, beyond its rotation, for its main text to run from left to right. */
+    private int turn(PDPage page) {
+        if (glyphs.stream().anyMatch(glyph -> glyph.getFont().isVertical())) {
+            return 0;
+        }
+        return Math.floorMod(90 * Math.round(Math.toDegrees(placed.getFirst().angle()) / 90) - page.getRotation(), 360);
     }
 
     private static boolean isDrawnMark(PDAnnotation annotation) {

@@ -36,7 +36,8 @@ record PageWords(PDPage page, List<Rectangle2D> rules, ToDoubleFunction<TextPosi
     private static final Map<Integer, String> WINGDINGS_2 = Map.of(0xA3, "☐", 0x51, "☒", 0x53, "☒", 0x54, "☒", 0x52,
             "☑", 0x4F, "✗", 0x50, "✓");
 
-    String text(List<TextPosition> glyphs, List<BoxedText> entries) {
+    /** The main text is the first. */
+    List<PlacedGlyphs> byDirection(List<TextPosition> glyphs, List<BoxedText> entries) {
         var visible = page.getCropBox().createRetranslatedRectangle();
         var byDirection = new TreeMap<Integer, List<TextPosition>>();
         for (var glyph : glyphs) {
@@ -50,14 +51,13 @@ record PageWords(PDPage page, List<Rectangle2D> rules, ToDoubleFunction<TextPosi
             }
         }
         if (byDirection.isEmpty()) {
-            return layOut(List.of(), entries, Math.toRadians(page.getRotation()));
+            return List.of(layOut(List.of(), entries, Math.toRadians(page.getRotation())));
         }
-        var texts = new ArrayList<String>();
+        var texts = new ArrayList<PlacedGlyphs>();
         for (var group : byDirection.values().stream().sorted(Comparator.comparingInt(same -> -same.size())).toList()) {
             texts.add(layOut(group, texts.isEmpty() ? entries : List.of(), medianAngle(group)));
         }
-        texts.removeIf(String::isEmpty);
-        return String.join("\n\n", texts);
+        return texts;
     }
 
     /** The text of a scan is often slightly skewed. */
@@ -70,7 +70,7 @@ record PageWords(PDPage page, List<Rectangle2D> rules, ToDoubleFunction<TextPosi
         return Math.atan2(matrix.getShearY(), matrix.getScaleX()) - (glyph.getFont().isVertical() ? Math.PI / 2 : 0);
     }
 
-    private String layOut(List<TextPosition> glyphs, List<BoxedText> entries, double angle) {
+    private PlacedGlyphs layOut(List<TextPosition> glyphs, List<BoxedText> entries, double angle) {
         var upright = AffineTransform.getScaleInstance(1, -1);
         upright.rotate(-angle);
         var words = new ArrayList<Word>(glyphs.size());
@@ -90,9 +90,10 @@ record PageWords(PDPage page, List<Rectangle2D> rules, ToDoubleFunction<TextPosi
         }
         // PDFBox gives the positions of glyphs from the corner of the visible page.
         upright.translate(-page.getCropBox().getLowerLeftX(), -page.getCropBox().getLowerLeftY());
-        return PageLayout.text(words, entries.stream()
+        var layout = PageLayout.of(words, entries.stream()
                 .flatMap(entry -> lines(entry.text(), upright.createTransformedShape(entry.box()).getBounds2D(), words))
                 .toList(), rules.stream().map(rule -> upright.createTransformedShape(rule).getBounds2D()).toList());
+        return new PlacedGlyphs(layout, angle);
     }
 
     private static boolean follows(TextPosition glyph, TextPosition next) {
