@@ -1,6 +1,8 @@
 package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +12,12 @@ record Call(Map<String, String> parameters, JsonNode body) {
     @FunctionalInterface
     interface Endpoint {
         Object answer(Call call) throws InterruptedException;
+    }
+
+    /** The same as an {@link Endpoint}, for a request whose body is a file of any size. The endpoint limits what it reads. */
+    @FunctionalInterface
+    interface Upload {
+        Object answer(Call call, InputStream bytes) throws InterruptedException, IOException;
     }
 
     /** A parameter of the path or the query. */

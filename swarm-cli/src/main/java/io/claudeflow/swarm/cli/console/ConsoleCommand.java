@@ -3,6 +3,7 @@ package io.claudeflow.swarm.cli.console;
 import io.claudeflow.swarm.cli.options.ServiceOptions;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.jobs.saved.SavedTables;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,7 +36,8 @@ public final class ConsoleCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var terminal = context.terminal();
         var swarm = ConsoleSwarm.open(context, where.selection());
-        var link = new ConsoleServer(swarm,
+        var tables = new SavedTables(context, swarm.selection(), swarm.connection());
+        var link = new ConsoleServer(swarm, tables,
                 next -> terminal.say("A browser has signed in. The link for another one is " + next)).listen(port)
                 .await();
         terminal.say(
@@ -44,6 +46,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         if (!printOnly && terminal.interactive()) {
             open(link);
         }
+        tables.resume();
         swarm.keepRunning();
         return ExitCode.OK;
     }

@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.http.Json;
+import io.claudeflow.swarm.jobs.saved.SavedTables;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BodyReader;
@@ -36,13 +38,15 @@ final class ConsoleServer {
     private final Loopback loopback = new Loopback();
     private final ConsoleSwarm own;
     private final SwarmConnection swarm;
+    private final SavedTables saved;
     private final Consumer<String> links;
     private final Sessions sessions = new Sessions();
 
     private volatile String url = "";
 
     /** @param links gets the link for the next browser each time that one has been used */
-    ConsoleServer(ConsoleSwarm own, Consumer<String> links) {
+    ConsoleServer(ConsoleSwarm own, SavedTables saved, Consumer<String> links) {
+        this.saved = saved;
         this.own = own;
         this.swarm = own.connection();
         this.links = links;
@@ -72,18 +76,21 @@ final class ConsoleServer {
             sessions.check(routing.request().getHeader("Authorization"));
             routing.next();
         };
-        var tables = new LoadedTables(swarm);
+        var tables = new LoadedTables(swarm, saved);
+        var savedTables = new SavedTableEndpoints(saved);
         router.route().handler(ConsoleServer::guard);
         Routes.add(router, "POST /api/session").handler(json(bodies, this::signIn));
         Routes.add(router, "GET /api/changes")
                 .handler(signedIn)
                 .handler(routing -> new ChangeStream(swarm, routing.response()).start());
         Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm, tables).all(), new SwarmEndpoints(swarm).all(),
-                new ModelEndpoints(own).all())
+                new ModelEndpoints(own).all(), savedTables.all())
                 .forEach(endpoints -> endpoints.forEach(
                         (name, endpoint) -> Routes.add(router, name)
                                 .handler(signedIn)
                                 .handler(json(bodies, endpoint))));
+        savedTables.uploads()
+                .forEach((name, upload) -> Routes.add(router, name).handler(signedIn).handler(streamed(upload)));
         router.get("/").handler(routing -> send(routing, () -> PageFiles.own("index.html")));
         router.get("/:file").handler(routing -> send(routing, () -> PageFiles.own(file(routing))));
         router.get("/lib/:file").handler(routing -> send(routing, () -> PageFiles.library(file(routing))));
@@ -108,15 +115,30 @@ final class ConsoleServer {
 
     private Handler<RoutingContext> json(BodyReader bodies, Call.Endpoint endpoint) {
         return bodies.handler(MAX_BODY_BYTES, (routing, body) -> {
-            var parameters = new HashMap<String, String>();
-            routing.queryParams().forEach(parameters::put);
-            parameters.putAll(routing.pathParams());
+            var parameters = parameters(routing);
             return loopback.blocking(routing, () -> {
                 var answer = endpoint.answer(new Call(parameters, read(body)));
                 return answer instanceof HttpReply reply ? reply : HttpReply.json(200, answer);
             })
                     .onSuccess(reply -> reply.send(routing.request()));
         });
+    }
+
+    private Handler<RoutingContext> streamed(Call.Upload upload) {
+        return routing -> {
+            var call = new Call(parameters(routing), MissingNode.getInstance());
+            var bytes = new RequestBytes(routing.request());
+            HttpReply.send(routing, loopback.blocking(routing, () -> HttpReply.json(200, upload.answer(call, bytes)))
+                    // The rest of a refused file is discarded, because a browser that still writes does not see the answer.
+                    .andThen(_ -> routing.request().handler(null).resume()));
+        };
+    }
+
+    private static Map<String, String> parameters(RoutingContext routing) {
+        var parameters = new HashMap<String, String>();
+        routing.queryParams().forEach(parameters::put);
+        parameters.putAll(routing.pathParams());
+        return parameters;
     }
 
     private static JsonNode read(Buffer body) {

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.client.task.NamedTask;
-import io.claudeflow.swarm.jobs.corrections.CorrectionStore;
+import io.claudeflow.swarm.jobs.saved.SavedTable;
+import io.claudeflow.swarm.jobs.saved.SavedTables;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.layout.ResultTable;
 import io.claudeflow.swarm.jobs.table.results.ResultLoader;
 import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.table.OutputTable;
 import java.util.ArrayList;
@@ -19,22 +21,34 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the table that a request of the page names. Any thread may use it, and its calls block. */
 final class LoadedTables {
-    /** The beginning of the paths of a table. */
+    /** The beginning of the paths of a table. Its kind is {@code tasks} for a task with items, or {@code tables} for a saved table. */
     static final String PATH = "/api/{kind}/{name}";
 
     private final SwarmConnection swarm;
+    private final SavedTables savedTables;
     /** Reading 10,000 rows takes seconds, so a filter or another page uses the last table again. */
     private volatile @Nullable Loaded last;
 
     /**
-     * @param version changes with the status of a SwarmTask and with the corrections of its submitter; empty: the table is read each time
+     * @param version changes with the status of a SwarmTask or the rows of a saved table, and with the corrections of its submitter; empty: the table is read each time
      * @param refusal why this person cannot correct the table; empty: they can
+     * @param saved null: the table is that of a task
      */
     record Loaded(NamedTask task, String version, ItemResults results, OutputTable table, List<String> warnings,
-            String refusal) {}
+            String refusal, @Nullable SavedTable saved) {}
 
-    LoadedTables(SwarmConnection swarm) {
+    LoadedTables(SwarmConnection swarm, SavedTables savedTables) {
         this.swarm = swarm;
+        this.savedTables = savedTables;
+    }
+
+    /** Returns the saved table that a request names, or null if it names a task. Throws NotFound. */
+    private @Nullable SavedTable saved(Call call) {
+        return switch (call.get("kind")) {
+            case "tasks" -> null;
+            case "tables" -> savedTables.get(call.get("name"));
+            default -> throw new SwarmException(ErrorCode.NOT_FOUND, "a table belongs to tasks or to tables");
+        };
     }
 
     /** Changes with the corrections that apply to the table. */
@@ -43,6 +57,9 @@ final class LoadedTables {
     }
 
     private NamedTask named(Call call) throws InterruptedException {
+        if (saved(call) instanceof SavedTable saved) {
+            return saved.task();
+        }
         var task = swarm.task(call.get("name"));
         return task.resource() != null
                 ? task
@@ -52,9 +69,7 @@ final class LoadedTables {
     /** Empty: the memory does not answer. Reading the table then warns of that. */
     private Optional<String> versionOfCorrections(NamedTask task) throws InterruptedException {
         try {
-            return Optional.of(!TaskCorrections.hasMemory(task) || task.submitter().isEmpty()
-                    ? ""
-                    : swarm.on(() -> new CorrectionStore(swarm.memory(), task.submitter()).version(), "memory"));
+            return Optional.of(swarm.on(() -> TaskCorrections.version(task, swarm::memory), "memory"));
         } catch (SwarmException unreadable) {
             return Optional.empty();
         }
@@ -62,6 +77,12 @@ final class LoadedTables {
 
     /** Like {@link #load}, but the table may lack the latest corrections. So the next document or save does not wait until all rows are read again. */
     Loaded loadWithAnyCorrections(Call call) throws InterruptedException {
+        if (saved(call) instanceof SavedTable saved) {
+            var known = last;
+            return known != null && saved.equals(known.saved()) && known.version().startsWith(saved.version() + " ")
+                    ? known
+                    : load(call);
+        }
         var resource = named(call).resource();
         var known = last;
         return known != null && resource != null && known.task().resource() != null
@@ -70,6 +91,9 @@ final class LoadedTables {
     }
 
     Loaded load(Call call) throws InterruptedException {
+        if (saved(call) instanceof SavedTable saved) {
+            return load(saved);
+        }
         var task = named(call);
         var resource = task.resource();
         var version = resource == null
@@ -85,13 +109,27 @@ final class LoadedTables {
         return known;
     }
 
+    private Loaded load(SavedTable saved) throws InterruptedException {
+        var task = saved.task();
+        var version = saved.versionWithCorrections(task);
+        var known = last;
+        if (known == null || !saved.equals(known.saved()) || !known.version().equals(version)
+                || !known.warnings().isEmpty()) {
+            var warnings = new ArrayList<String>();
+            var rows = saved.rows(task, warnings::add);
+            known = new Loaded(task, version, rows.results(), rows.table(), warnings, refusal(task), saved);
+            last = known;
+        }
+        return known;
+    }
+
     private Loaded read(NamedTask task, String version) throws InterruptedException {
         var runs = new ArrayList<JsonNode>();
         swarm.hivemind().each(task.path() + "/items", Map.of(), "items", runs::add);
         var warnings = new ArrayList<String>();
         var results = ResultLoader.corrected(task, Duplicates.of(task.resource()).addTo(runs), swarm::memory,
                 warnings::add);
-        return new Loaded(task, version, results, ResultTable.of(results), warnings, refusal(task));
+        return new Loaded(task, version, results, ResultTable.of(results), warnings, refusal(task), null);
     }
 
     private String refusal(NamedTask task) {

@@ -28,9 +28,11 @@ import java.util.function.Consumer;
 /**
  * What an extract job has read. The items can be submitted until this object is closed. Blocks.
  *
+ * @param directory the folder to which the inputs of the request are relative
  * @param question the task that asks the question, without items
  */
-record ExtractInput(ExtractRequest request, TableItems items, Submission question) implements Closeable {
+record ExtractInput(ExtractRequest request, Path directory, TableItems items, Submission question)
+        implements Closeable {
     private static final String LABEL = "swarm.claudeflow.io/extract";
 
     /**
@@ -53,7 +55,7 @@ record ExtractInput(ExtractRequest request, TableItems items, Submission questio
             if (table != null) {
                 caller.listener().say("items: each row of " + table + "; --each reads it as one document");
             }
-            var input = new ExtractInput(request, items, question);
+            var input = new ExtractInput(request, caller.directory(), items, question);
             input.file(caller).requireRoom(items.rows());
             return input;
         } catch (RuntimeException e) {

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExtractJob implements Closeable {
     private static final int MAX_ITEMS_WITHOUT_QUESTION = 100;
-    private static final int SAMPLE_ITEMS = 5;
+    public static final int SAMPLE_ITEMS = 5;
 
     private final ExtractInput input;
 

@@ -147,10 +147,21 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
         return json.<ObjectNode>set("schema", question.schema()).removeNulls();
     }
 
+    /** Returns that JSON without reading the inputs. Throws Invalid if the request is. */
+    public ObjectNode recorded(Caller caller) throws InterruptedException {
+        return recorded(new Submission(task(caller).build(), caller));
+    }
+
     /** Returns the request of a table that an earlier process has begun. */
     public static ExtractRequest ofRecord(JsonNode json) {
+        return ofRecord(json, json.path("inputs").valueStream().map(JsonNode::asText).toList(), null);
+    }
+
+    /** Returns a request that asks the recorded question about other inputs. */
+    public static ExtractRequest ofRecord(JsonNode json, List<String> inputs, @Nullable BigDecimal maxCost) {
         var job = new Builder();
-        job.inputs = json.path("inputs").valueStream().map(JsonNode::asText).toList();
+        job.inputs = inputs;
+        job.maxCost = maxCost;
         job.prompt = json.path("prompt").asText();
         job.schema = json.get("schema");
         job.rows = json.path("rows").asBoolean();

@@ -128,7 +128,7 @@ final class TableJob implements Closeable {
                 ? earlier.with(job, budget, false)
                 : new TableRecord(question.request().namePrefix() + UUID.randomUUID().toString().substring(0, 8),
                         identity, digest,
-                        caller.directory(), job, models, limits, budget, false);
+                        input.directory(), job, models, limits, budget, false);
         var source = new PartSource(swarm, input.question(), input.items(), record);
         record.save(caller);
         if (earlier == null) {

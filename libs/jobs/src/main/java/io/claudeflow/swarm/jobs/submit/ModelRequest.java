@@ -56,8 +56,12 @@ public record ModelRequest(@Nullable String prompt, List<String> names, List<Str
 
     /** Throws Invalid if the amount cannot be the limit of a task's cost. */
     public static void checkMaxCost(@Nullable BigDecimal amount) {
-        require(amount == null || amount.compareTo(LEAST_COST) >= 0 && amount.compareTo(MOST_COST) <= 0,
+        require(amount == null || isMaxCost(amount),
                 "--max-cost needs an amount from 0.000001 to 1000000, such as 2.50");
+    }
+
+    public static boolean isMaxCost(BigDecimal amount) {
+        return amount.compareTo(LEAST_COST) >= 0 && amount.compareTo(MOST_COST) <= 0;
     }
 
     boolean given() {

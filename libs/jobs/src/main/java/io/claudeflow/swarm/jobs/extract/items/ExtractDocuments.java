@@ -47,6 +47,7 @@ public final class ExtractDocuments implements Closeable {
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\.(.+)\\.icloud");
     private static final String HIDDEN = "hidden and system files";
+    private static final String PERSONAL = "files with credentials";
 
     private final Path directory;
     private final @Nullable Path output;
@@ -58,6 +59,7 @@ public final class ExtractDocuments implements Closeable {
     /** The symbolic links that were found in folders, by the names that their items would have. */
     private final Map<String, Path> links = new TreeMap<>();
     private final List<String> unread = new ArrayList<>();
+    private final Set<String> unreadItems = new HashSet<>();
     private byte[] fingerprint = {};
 
     /** @param output the file that will get the table */
@@ -88,6 +90,26 @@ public final class ExtractDocuments implements Closeable {
     /** One sentence for each document that was not read, and whose row will fail. */
     public List<String> unread() {
         return unread;
+    }
+
+    /** Whether the file of that item only stands in for a document that was not read. */
+    public boolean isUnread(String item) {
+        return unreadItems.contains(item);
+    }
+
+    /** Adds a file as if it had been found in a folder, so a hidden file and a file with credentials are left out. Its name is a {@link #plain} one. */
+    public void addAsFound(String name) throws IOException {
+        if (isHidden(name)) {
+            leaveOut(HIDDEN, name);
+        } else if (SearchedFile.isPersonal(name)) {
+            leaveOut(PERSONAL, name);
+        } else {
+            addFile(directory.resolve(name), name);
+        }
+    }
+
+    private static boolean isHidden(String plainName) {
+        return ("/" + plainName).contains("/.");
     }
 
     /** Call it once. Throws Invalid. */
@@ -183,7 +205,7 @@ public final class ExtractDocuments implements Closeable {
                             ? addFolder(path, name, Integer.MAX_VALUE, _ -> true)
                             : addFolder(path, name, depth - 1, wanted);
                 } else if (SearchedFile.isPersonal(name)) {
-                    leaveOut("files with credentials", name);
+                    leaveOut(PERSONAL, name);
                 } else if (ignore.namesAnyOf(path)) {
                     leaveOut("files that a .swarmignore names", name);
                 } else if (!path.equals(entry)) {
@@ -239,7 +261,7 @@ public final class ExtractDocuments implements Closeable {
         }
     }
 
-    private static boolean isZip(String name) {
+    public static boolean isZip(String name) {
         return name.toLowerCase(Locale.ROOT).endsWith(".zip");
     }
 
@@ -262,7 +284,7 @@ public final class ExtractDocuments implements Closeable {
         }
         for (var member : members) {
             var name = zipName + "/" + member.name();
-            if (("/" + plain(member.name())).contains("/.")) {
+            if (isHidden(plain(member.name()))) {
                 leaveOut(HIDDEN, name);
                 continue;
             }
@@ -299,23 +321,33 @@ public final class ExtractDocuments implements Closeable {
             leaveOut(HIDDEN, name);
         } else {
             unread.add(name + " " + reason);
-            addItem(name, UnreadFile.of(name, reason), reason);
+            unreadItems.add(addItem(name, UnreadFile.of(name, reason), reason));
         }
     }
 
-    /** @param version changes when the file does */
-    private void addItem(String name, FileVersion file, String version) {
+    /**
+     * Returns the name of the item.
+     *
+     * @param version changes when the file does
+     */
+    private String addItem(String name, FileVersion file, String version) {
         var unique = plain(name);
         for (int copy = 2; files.putIfAbsent(unique, file) != null; copy++) {
-            unique = plain(name).replaceFirst("(\\.[^./]*)?$", " (" + copy + ")$1");
+            unique = numbered(plain(name), copy);
         }
         var digest = Sha256.digest();
         digest.update(fingerprint);
         fingerprint = digest.digest((unique + "\n" + file.size() + "\n" + version).getBytes(StandardCharsets.UTF_8));
+        return unique;
+    }
+
+    /** Returns the name of a further file with the same name, such as {@code scan (2).pdf}. */
+    public static String numbered(String name, int copy) {
+        return name.replaceFirst("(\\.[^./]*)?$", " (" + copy + ")$1");
     }
 
     /** Makes a name a relative path that stays inside its folder. An upload would read a backslash as a slash. */
-    private static String plain(String name) {
+    public static String plain(String name) {
         return Arrays.stream(name.replaceAll("[\\p{Cc}\\\\]", "_").split("/", -1))
                 .filter(part -> !part.matches("\\.{0,2}"))
                 .collect(Collectors.joining("/"));

@@ -72,7 +72,7 @@ public final class PartSummary {
     }
 
     /** Adds usages, or counts of reused items. As in one task, the cost is missing unless all have one in the same currency. */
-    static ObjectNode sum(List<JsonNode> all) {
+    public static ObjectNode sum(List<JsonNode> all) {
         var sum = JsonNodeFactory.instance.objectNode();
         all.getFirst().optional("model").ifPresent(model -> sum.set("model", model));
         all.forEach(one -> one.forEachEntry((field, value) -> {

@@ -107,6 +107,17 @@ public record TableRecord(String table, String identity, String inputs, Path dir
         }
     }
 
+    /** Deletes the record of a table that no command will go on with. It has the names of the table's documents. */
+    public static void delete(Caller caller, String table) {
+        try {
+            if (find(caller, table).isPresent()) {
+                Files.delete(folder(caller).resolve(table + ".json"));
+            }
+        } catch (IOException e) {
+            // The record expires with its tasks.
+        }
+    }
+
     private static Path folder(Caller caller) {
         return DataDirectory.of(caller, null, null).path().resolveSibling(FOLDER);
     }

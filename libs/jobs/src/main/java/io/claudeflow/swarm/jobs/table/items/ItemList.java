@@ -97,6 +97,11 @@ public record ItemList(List<String> names, NavigableMap<String, FileVersion> dat
 
     /** Returns that many names at equal distances, because the first rows of a sorted table are seldom typical. */
     public List<String> sample(int count) {
+        return spread(names, count);
+    }
+
+    /** The same as {@link #sample}, for any names. */
+    public static List<String> spread(List<String> names, int count) {
         return count >= names.size()
                 ? names
                 : IntStream.range(0, count).mapToObj(at -> names.get(at * names.size() / count)).toList();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.jobs.table.answers.Explode;
 import io.claudeflow.swarm.jobs.table.marks.SumMarks;
+import io.claudeflow.swarm.jobs.table.runs.StoredTexts;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.tables.table.JsonCells;
 import io.claudeflow.swarm.tables.table.OutputTable;
@@ -25,13 +26,15 @@ import java.util.function.Consumer;
  * @param typedRows the values and formats of each item that is a row of a workbook
  * @param schemas the schema of the answers of each subtask, as far as it is known
  * @param sums the rules with which the runs were checked
+ * @param texts the texts of the documents that are kept outside the swarm
  */
 public record ItemResults(List<JsonNode> runs, Map<String, String> columns, boolean semicolons, boolean jsonAnswers,
-        Map<String, String> typedRows, Map<String, JsonNode> schemas, Explode explode, SumMarks sums) {
+        Map<String, String> typedRows, Map<String, JsonNode> schemas, Explode explode, SumMarks sums,
+        StoredTexts.Saved texts) {
     /** For runs whose sums have not been checked. */
     public ItemResults(List<JsonNode> runs, Map<String, String> columns, boolean semicolons, boolean jsonAnswers,
             Map<String, String> typedRows, Map<String, JsonNode> schemas, Explode explode) {
-        this(runs, columns, semicolons, jsonAnswers, typedRows, schemas, explode, SumMarks.NONE);
+        this(runs, columns, semicolons, jsonAnswers, typedRows, schemas, explode, SumMarks.NONE, StoredTexts.Saved.NONE);
     }
 
     /** For runs that have one row each, and no schema. */
@@ -44,15 +47,19 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
         if (schemas.size() == 1) {
             schemas.values().forEach(chosen::check);
         }
-        return new ItemResults(runs, columns, semicolons, jsonAnswers, typedRows, schemas, chosen, sums);
+        return new ItemResults(runs, columns, semicolons, jsonAnswers, typedRows, schemas, chosen, sums, texts);
     }
 
     public ItemResults with(List<JsonNode> others, Map<String, String> theirTypedRows) {
-        return new ItemResults(others, columns, semicolons, jsonAnswers, theirTypedRows, schemas, explode, sums);
+        return new ItemResults(others, columns, semicolons, jsonAnswers, theirTypedRows, schemas, explode, sums, texts);
     }
 
     public ItemResults with(SumMarks checked) {
-        return new ItemResults(runs, columns, semicolons, jsonAnswers, typedRows, schemas, explode, checked);
+        return new ItemResults(runs, columns, semicolons, jsonAnswers, typedRows, schemas, explode, checked, texts);
+    }
+
+    public ItemResults with(StoredTexts.Saved saved) {
+        return new ItemResults(runs, columns, semicolons, jsonAnswers, typedRows, schemas, explode, sums, saved);
     }
 
     public OutputTable table(Consumer<String> warnings) {

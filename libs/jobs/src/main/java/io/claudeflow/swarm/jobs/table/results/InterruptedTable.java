@@ -49,13 +49,20 @@ public record InterruptedTable(KubeObject cluster, TableFile file, @Nullable Int
             // The hive-mind has no runs of a task that has not begun.
             if (TaskEnd.of(part.getValue()).isEmpty() && part.getValue().json().at("/status/startedAt").isTextual()) {
                 var runs = TaskRuns.runs(api, named(part.getValue()), Map.of());
-                waiting |= settle(runs, pendingAnswers(api, part.getValue(), runs));
+                waiting |= settle(runs, pendingAnswers(api, named(part.getValue()), runs));
                 open.put(part.getKey(), runs);
             }
         }
         if (waiting) {
             write(api, task, parts, open);
         }
+    }
+
+    /** Returns the open runs of a suspended task, of which those that have an answer are completed and not checked. */
+    public static List<JsonNode> waitingRuns(KubeApi api, NamedTask task) throws InterruptedException {
+        var runs = TaskRuns.runs(api, task, Map.of()).stream().filter(InterruptedTable::isOpen).toList();
+        var _ = settle(runs, pendingAnswers(api, task, runs));
+        return runs;
     }
 
     private void write(KubeApi api, KubeObject task, Map<Integer, KubeObject> parts, Map<Integer, List<JsonNode>> open)
@@ -87,15 +94,15 @@ public record InterruptedTable(KubeObject cluster, TableFile file, @Nullable Int
     }
 
     /** The answers that wait for a recognition, by the paths of their steps. */
-    private Map<String, String> pendingAnswers(KubeApi api, KubeObject task, List<JsonNode> runs)
+    private static Map<String, String> pendingAnswers(KubeApi api, NamedTask task, List<JsonNode> runs)
             throws InterruptedException {
         var steps = new HashMap<String, String>();
         runs.stream()
                 .filter(run -> isOpen(run) && run.path("attempts").asInt() > 0)
                 .map(run -> run.path("step").asText())
-                .forEach(step -> steps.put(PendingAnswer.name(task.ledgerUid(), step), step));
+                .forEach(step -> steps.put(PendingAnswer.name(task.uid(), step), step));
         var answers = new ConcurrentHashMap<String, String>();
-        try (var memory = new LazyMemory(() -> Services.memory(api, cluster))) {
+        try (var memory = new LazyMemory(() -> Services.memory(api, task.swarm()))) {
             var _ = StoredTexts.in(memory::get)
                     .read(steps.keySet(), (name, text) -> answers.put(steps.get(name), text));
         }

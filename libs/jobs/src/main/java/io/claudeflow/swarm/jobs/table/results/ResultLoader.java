@@ -13,6 +13,7 @@ import io.claudeflow.swarm.jobs.table.marks.UnreadMarks;
 import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.jobs.table.runs.StoredField;
+import io.claudeflow.swarm.jobs.table.runs.StoredTexts;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,16 @@ public final class ResultLoader {
         return corrections.applyAndMark();
     }
 
-    static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories, Consumer<String> warnings)
+    /** Returns the results of a saved table, whose runs have their digests, with the corrections of its submitter. */
+    public static ItemResults corrected(NamedTask table, List<JsonNode> runs, Supplier<MemoryClient> memories,
+            StoredTexts.Saved texts, Consumer<String> warnings) throws InterruptedException {
+        var memory = new LazyMemory(memories);
+        return new TaskCorrections(table, uncorrected(table, runs, memory, warnings).with(texts), memory, warnings)
+                .applyAndMark();
+    }
+
+    /** Completes the runs in place, and returns them as the model has answered. */
+    public static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories, Consumer<String> warnings)
             throws InterruptedException {
         var results = completed(task, runs, memories, warnings);
         UnreadMarks.add(runs, !results.schemas().isEmpty());

@@ -79,6 +79,13 @@ public final class TaskCorrections {
         return !task.swarm().text("status.endpoints.memory").isEmpty();
     }
 
+    /** Returns a text that changes with the corrections that apply to the task. */
+    public static String version(NamedTask task, Supplier<MemoryClient> memory) throws InterruptedException {
+        return !hasMemory(task) || task.submitter().isEmpty()
+                ? ""
+                : new CorrectionStore(memory.get(), task.submitter()).version();
+    }
+
     /**
      * Stores edits under the name of a person. The results stay as they are, so read them again afterwards. Throws Invalid, before anything is
      * stored, if the task is another person's, or if an edit names no value.
@@ -143,7 +150,7 @@ public final class TaskCorrections {
         DerivedMarks.remove(runs, warnings);
         BareNumberMarks.add(runs);
         var sums = SumMarks.add(runs, new SumMarks.Context(results.schemas().values(), GivenRules.of(task.resource()),
-                earlier, StoredTexts.in(memory), stored::of), warnings);
+                earlier, texts(), stored::of), warnings);
         DuplicateMarks.add(runs, stored::of);
         SimilarRowMarks.add(runs, results.schemas(), earlier, stored::of);
         EmptyCellMarks.add(runs, results.schemas(), earlier.answers(), sums);
@@ -181,7 +188,7 @@ public final class TaskCorrections {
         }
         corrected += runs.stream().filter(CorrectedRun::isCorrected).count();
         try {
-            LearnedMarks.add(runs, corrections.taught(), StoredTexts.in(memory), warnings);
+            LearnedMarks.add(runs, corrections.taught(), texts(), warnings);
         } catch (SwarmException e) {
             warnings.accept("your corrections have not checked all documents: " + e.getMessage());
         }
@@ -281,7 +288,7 @@ public final class TaskCorrections {
     }
 
     private void change(String person, CorrectionStore.Plan plan) throws InterruptedException {
-        var teacher = results.columns().isEmpty() ? new PlaceTeacher(StoredTexts.in(memory), warnings) : Teacher.NONE;
+        var teacher = results.columns().isEmpty() ? new PlaceTeacher(texts(), warnings) : Teacher.NONE;
         new CorrectionStore(memory.get(), person).change(present -> {
             var changes = new LinkedHashMap<>(plan.of(present));
             var runs = new HashMap<String, JsonNode>();
@@ -301,6 +308,10 @@ public final class TaskCorrections {
                 .filter(condition -> condition.path("type").asText().equals("MemoryPersistent"))
                 .forEach(condition -> warnings.accept("a restart of the memory of the SwarmCluster "
                         + task.swarm().name() + " can lose your corrections. " + condition.path("message").asText()));
+    }
+
+    private StoredTexts texts() {
+        return StoredTexts.in(memory).after(results.texts());
     }
 
     private Revision.Subject requireSubject(JsonNode run) {

@@ -61,6 +61,13 @@ public enum StoredField {
         }
     }
 
+    /** Removes the keys from a run that has its whole values, so that it no longer needs the memory. */
+    public static void detach(JsonNode run) {
+        for (var field : values()) {
+            ((ObjectNode) run).remove(field.key);
+        }
+    }
+
     private void replace(ObjectNode run, byte[] whole) throws IOException {
         switch (this) {
             case RESULT -> run.put("result", new String(whole, StandardCharsets.UTF_8)).put("resultTruncated", false);

@@ -4,6 +4,7 @@ import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,11 +18,29 @@ public record StoredTexts(Memory memory) {
         Map<String, String> read(List<String> contents) throws InterruptedException;
     }
 
+    /** The texts that a saved table keeps, because the memory drops texts when it needs room. */
+    public interface Saved {
+        Saved NONE = _ -> Optional.empty();
+
+        Optional<String> text(String content);
+    }
+
     /** How many texts could not be read, and why. */
     public record Loss(int count, String reason) {}
 
     public static StoredTexts in(Supplier<MemoryClient> memory) {
         return new StoredTexts(contents -> memory.get().texts(StoredText.NAMESPACE, contents));
+    }
+
+    /** Returns a reader that asks the memory only for the texts that are not saved elsewhere. */
+    public StoredTexts after(Saved saved) {
+        return new StoredTexts(contents -> {
+            var texts = new HashMap<String, String>();
+            contents.forEach(content -> saved.text(content).ifPresent(text -> texts.put(content, text)));
+            var others = contents.stream().filter(content -> !texts.containsKey(content)).toList();
+            texts.putAll(others.isEmpty() ? Map.of() : memory.read(others));
+            return texts;
+        });
     }
 
     /** Gives each content with its text to the reader, on several threads at once. */
