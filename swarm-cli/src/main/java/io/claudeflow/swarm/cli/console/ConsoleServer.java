@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.http.Json;
+import io.claudeflow.swarm.jobs.original.ItemDocuments;
+import io.claudeflow.swarm.jobs.original.ReturnedDocuments;
 import io.claudeflow.swarm.jobs.saved.SavedTables;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -78,19 +80,21 @@ final class ConsoleServer {
         };
         var tables = new LoadedTables(swarm, saved);
         var savedTables = new SavedTableEndpoints(saved);
+        var documents = new DocumentEndpoints(tables, new ItemDocuments(swarm, ReturnedDocuments.of(own.caller())));
         router.route().handler(ConsoleServer::guard);
         Routes.add(router, "POST /api/session").handler(json(bodies, this::signIn));
         Routes.add(router, "GET /api/changes")
                 .handler(signedIn)
                 .handler(routing -> new ChangeStream(swarm, routing.response()).start());
         Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm, tables).all(), new SwarmEndpoints(swarm).all(),
-                new ModelEndpoints(own).all(), savedTables.all())
+                new ModelEndpoints(own).all(), savedTables.all(), documents.all())
                 .forEach(endpoints -> endpoints.forEach(
                         (name, endpoint) -> Routes.add(router, name)
                                 .handler(signedIn)
                                 .handler(json(bodies, endpoint))));
-        savedTables.uploads()
-                .forEach((name, upload) -> Routes.add(router, name).handler(signedIn).handler(streamed(upload)));
+        Stream.of(savedTables.uploads(), documents.uploads())
+                .forEach(uploads -> uploads.forEach(
+                        (name, upload) -> Routes.add(router, name).handler(signedIn).handler(streamed(upload))));
         router.get("/").handler(routing -> send(routing, () -> PageFiles.own("index.html")));
         router.get("/:file").handler(routing -> send(routing, () -> PageFiles.own(file(routing))));
         router.get("/lib/:file").handler(routing -> send(routing, () -> PageFiles.library(file(routing))));

@@ -1,10 +1,12 @@
 package io.claudeflow.swarm.jobs.original;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.Usage;
+import io.claudeflow.swarm.client.selection.DataDirectory;
+import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
 import io.claudeflow.swarm.kit.text.Sha256;
-import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,6 +23,21 @@ import java.util.Optional;
  */
 public record ReturnedDocuments(Path folder, InstantSource clock) {
     private static final Duration LIFETIME = Duration.ofDays(30);
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    /** Returns the documents in the user's state folder, after it has deleted the expired ones. */
+    public static ReturnedDocuments of(Caller caller) {
+        // No local swarm can have a name with a dot.
+        var documents = new ReturnedDocuments(
+                DataDirectory.of(caller, null, null).path().resolveSibling(".returned-documents"),
+                InstantSource.system());
+        try {
+            documents.removeExpired();
+        } catch (IOException e) {
+            caller.listener().warn("expired documents in " + documents.folder + " cannot be deleted: " + e);
+        }
+        return documents;
+    }
 
     /** Whether the run tells its content, without which no file can be recognised as its document. */
     static boolean canTake(JsonNode run) {
@@ -37,7 +54,12 @@ public record ReturnedDocuments(Path folder, InstantSource clock) {
         var incoming = Files.createTempFile(folder, "incoming-", "");
         try {
             try (var out = Files.newOutputStream(incoming)) {
-                content.transferTo(out);
+                long bytes = 0;
+                for (byte[] some; (some = content.readNBytes(BUFFER_BYTES)).length > 0;) {
+                    bytes += some.length;
+                    Usage.require(bytes <= Conversion.MAX_FILE_BYTES, "This file is too large to be shown.");
+                    out.write(some);
+                }
             }
             try (var in = Files.newInputStream(incoming)) {
                 Usage.require(Sha256.hex(in).equals(RunContents.of(run)),
@@ -57,12 +79,12 @@ public record ReturnedDocuments(Path folder, InstantSource clock) {
         removeExpired();
         var file = folder.resolve(RunContents.of(run));
         return Files.exists(file)
-                ? Optional.of(new Original(run.path("item").asText(), FileVersion.of(file), RunContents.of(run)))
+                ? Optional.of(Original.of(run.path("item").asText(), file))
                 : Optional.empty();
     }
 
     /** Deletes the expired documents, and what a killed process has left behind. */
-    public void removeExpired() throws IOException {
+    private void removeExpired() throws IOException {
         if (!Files.isDirectory(folder)) {
             return;
         }

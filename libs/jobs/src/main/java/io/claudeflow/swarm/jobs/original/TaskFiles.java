@@ -87,7 +87,7 @@ public final class TaskFiles {
                         .map(text -> text.getBytes(StandardCharsets.UTF_8))
                         .or(() -> Optional.ofNullable(found.map("binaryData").get(key))
                                 .map(Base64.getDecoder()::decode)));
-        return bytes.isEmpty() ? Optional.empty() : Optional.of(Original.of(key, FileVersion.of(bytes.get())));
+        return bytes.isEmpty() ? Optional.empty() : Optional.of(Original.of(key, FileVersion.of(bytes.get()), ""));
     }
 
     private Optional<Original> inUpload(Member member) throws IOException {
@@ -101,7 +101,7 @@ public final class TaskFiles {
             var file = ZipFiles.find(() -> new UploadChannel(path, size, this::part), member::matches);
             var found = file.isEmpty()
                     ? Optional.<Original>empty()
-                    : Optional.of(Original.of(file.get().getKey(), file.get().getValue()));
+                    : Optional.of(Original.of(file.get().getKey(), file.get().getValue(), path));
             members.put(member, found);
             return found;
         } catch (FileNotFoundException gone) {

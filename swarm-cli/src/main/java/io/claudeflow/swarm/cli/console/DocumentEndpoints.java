@@ -1,0 +1,56 @@
+package io.claudeflow.swarm.cli.console;
+
+import io.claudeflow.swarm.jobs.original.DocumentStore;
+import io.claudeflow.swarm.jobs.original.ItemDocument;
+import io.claudeflow.swarm.jobs.original.ItemDocuments;
+import io.claudeflow.swarm.kit.error.ErrorCode;
+import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.kit.http.HttpReply;
+import io.vertx.core.buffer.Buffer;
+import java.util.Map;
+
+/**
+ * The document of a table's item. A browser gets only JSON, pictures that the converter has drawn, and the original as a download. No header has a
+ * file's name or type.
+ */
+record DocumentEndpoints(LoadedTables tables, ItemDocuments documents) {
+    private static final String PATH = LoadedTables.PATH + "/document";
+
+    Map<String, Call.Endpoint> all() {
+        return Map.of("GET " + PATH, call -> json(document(call).form()), //
+                "GET " + PATH + "/picture",
+                call -> HttpReply.of(200, "image/jpeg", Buffer.buffer(document(call).picture(page(call)))),
+                "GET " + PATH + "/words", call -> document(call).words(page(call)), //
+                "GET " + PATH + "/original",
+                call -> HttpReply.of(200, "application/octet-stream", Buffer.buffer(document(call).content()))
+                        .with("Content-Disposition", "attachment"));
+    }
+
+    Map<String, Call.Upload> uploads() {
+        return Map.of("PUT " + PATH, (call, bytes) -> json(document(call).add(bytes)));
+    }
+
+    private ItemDocument document(Call call) throws InterruptedException {
+        var loaded = tables.loadWithAnyCorrections(call);
+        var saved = loaded.saved();
+        var store = saved == null ? documents.inputsOf(loaded.task()) : DocumentStore.ofFiles(saved::file);
+        return documents.of(store, loaded.results(), call.get("item"), call.get("file"));
+    }
+
+    private static int page(Call call) {
+        try {
+            return Integer.parseInt(call.get("page"));
+        } catch (NumberFormatException e) {
+            throw new SwarmException(ErrorCode.INVALID, "page: has to be a number", e);
+        }
+    }
+
+    private static Map<String, Object> json(ItemDocument.Form form) {
+        return switch (form) {
+            case ItemDocument.Form.Pages(int count) -> Map.of("state", "pages", "pages", count);
+            case ItemDocument.Form.Text(var text) -> Map.of("state", "text", "text", text);
+            case ItemDocument.Form.Gone(var reason, boolean canAdd) ->
+                Map.of("state", "gone", "reason", reason, "canAdd", canAdd);
+        };
+    }
+}
