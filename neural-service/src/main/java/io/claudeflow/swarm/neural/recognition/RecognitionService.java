@@ -2,6 +2,7 @@ package io.claudeflow.swarm.neural.recognition;
 
 import io.claudeflow.swarm.kit.app.WorkerPool;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.mesh.neural.Recognition;
 import io.claudeflow.swarm.mesh.neural.RecognitionApi;
 import io.claudeflow.swarm.neural.inference.InferenceService;
@@ -53,10 +54,9 @@ public final class RecognitionService {
                 .compose(_ -> readers.submit(() -> read(file, detection.result(), recognition.result(), deadline)));
     }
 
-    /** Waits for a model that is being fetched only briefly, so that the caller can tell its user about the download. */
     private Future<ServedModel> serve(ModelType type, @Nullable String agent, Deadline deadline) {
         var declared = models.preferred(type, agent);
-        long wait = Math.min(FETCH_WAIT.toMillis(), deadline.millis() / 2 + 1);
+        long wait = millisToWait(declared, deadline);
         return models.serve(declared, null).timeout(wait, TimeUnit.MILLISECONDS).recover(cause -> {
             return Future.failedFuture(cause instanceof TimeoutException
                     ? new SwarmException(RecognitionApi.MODEL_LOADING,
@@ -69,6 +69,13 @@ public final class RecognitionService {
             }
             return model;
         });
+    }
+
+    /** The wait for a download is brief, so that the caller can tell its user about the download. A model in a folder is only loaded. */
+    static long millisToWait(DeclaredModel model, Deadline deadline) {
+        return model.path().startsWith("/")
+                ? deadline.millis()
+                : Math.min(FETCH_WAIT.toMillis(), deadline.millis() / 2 + 1);
     }
 
     private Recognition read(Supplier<byte[]> file, ServedModel detection, ServedModel recognition, Deadline deadline) {
