@@ -39,10 +39,12 @@ import org.jspecify.annotations.Nullable;
  * @param tracer         records the spans of steps
  * @param model null: the swarm has no language model
  * @param modelGateway its base URL; empty: there is none
+ * @param recognitionDigest identifies the declared models for text recognition; empty: the built-in models are used
  */
 public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfig shell,
         Certificates certificates, String monitoringHost,
-        int monitoringPort, Tracer tracer, @Nullable AgentModel model, String modelGateway, CaBundle authorities) {
+        int monitoringPort, Tracer tracer, @Nullable AgentModel model, String modelGateway, CaBundle authorities,
+        String recognitionDigest) {
     /** The default PATH, when the pod's environment has none. */
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/opt/homebrew/bin";
 
@@ -96,12 +98,14 @@ public record AgentConfig(HostAndPort gateway, SessionConfig session, ShellConfi
         authorities.addTo(inherited);
         var kubernetes = KubernetesAccess.from(settings, environment);
         boolean sandbox = settings.flag(AgentVariables.SANDBOX, true);
+        var recognitionDigest = settings.text(AgentVariables.RECOGNITION_DIGEST, "");
         var leaseClock = LeaseClock.from(settings);
         settings.check();
         return new AgentConfig(gateway, new SessionConfig(tokenFile, Release.VERSION, once, leaseClock),
                 new ShellConfig(workspace, path, language, type, shared, passedOn, volumes, model.isPresent(),
                         privateFolders, inherited, kubernetes, sandbox),
-                certificates, host, monitoring, tracer, model.orElse(null), modelGateway, authorities);
+                certificates, host, monitoring, tracer, model.orElse(null), modelGateway, authorities,
+                recognitionDigest);
     }
 
     private static HostAndPort hostAndPort(String value) {

@@ -69,7 +69,8 @@ public final class AgentVerticle extends ServiceVerticle {
                 ? null
                 : new LlmExecutor.Parts(vertx, model, models, new JsonSchemas(), shell, config.shell(), results,
                         memory == null ? null : new MemoryEntries(memory),
-                        new PictureReader.Services(recognizer(config), RecognitionQueue.SHARED, artifacts)));
+                        new PictureReader.Services(recognizer(config), config.recognitionDigest(),
+                                RecognitionQueue.SHARED, artifacts)));
         var lookup = new ModelLookup(models, model, () -> vertx.timer(1, TimeUnit.SECONDS));
         var scriptApi = new ScriptApiServer(vertx, runTokens, new GatewayProxy(vertx, runTokens, models, lookup));
         var archives = ArchiveCache.join(config.shell().machineFolder(),

@@ -37,8 +37,10 @@ public record PictureReader(Services services, String taskUid, boolean keeps, bo
      * What all steps of an agent share.
      *
      * @param neural null: the swarm has no neural service
+     * @param modelDigest identifies the declared models for text recognition; empty: the built-in models are used
      */
-    public record Services(@Nullable TextRecognizer neural, RecognitionQueue queue, ArtifactStore memory) {}
+    public record Services(@Nullable TextRecognizer neural, String modelDigest, RecognitionQueue queue,
+            ArtifactStore memory) {}
 
     /** It never fails. The secrets of the task are masked in the text. */
     PictureText read(DocumentImage picture, BooleanSupplier wanted) {
@@ -48,7 +50,7 @@ public record PictureReader(Services services, String taskUid, boolean keeps, bo
         }
         try {
             var memory = new ArchiveClient(services.memory(), wanted, output);
-            var path = StoredRecognition.path(AttemptLog.owner(taskUid), picture.identity());
+            var path = StoredRecognition.path(AttemptLog.owner(taskUid), services.modelDigest() + picture.identity());
             var kept = fresh ? Optional.<Recognition>empty() : find(memory, path);
             if (kept.isPresent()) {
                 return text(kept.get());

@@ -42,6 +42,7 @@ class PictureReaderTest {
     private final RunOutput output = new RunOutput(_ -> {});
     private final Map<String, String> kept = new HashMap<>();
     private String golden = "";
+    private String modelDigest = "";
     private boolean full;
     private boolean fresh;
     private int requests;
@@ -67,7 +68,8 @@ class PictureReaderTest {
     }
 
     private PictureReader reader(TextRecognizer neural, boolean keeps) {
-        return new PictureReader(new PictureReader.Services(neural, new RecognitionQueue(1, () -> 0, () -> {}), memory),
+        return new PictureReader(
+                new PictureReader.Services(neural, modelDigest, new RecognitionQueue(1, () -> 0, () -> {}), memory),
                 "task", keeps, fresh, output);
     }
 
@@ -89,6 +91,13 @@ class PictureReaderTest {
     void aFreshStepReadsThePictureAgain() throws IOException {
         assertEquals(TOTAL, read("a.png", golden, true));
         fresh = true;
+        assertEquals(new PictureText.Read("Sum  34,73"), read("a.png", golden.replace("Total", "Sum"), true));
+    }
+
+    @Test
+    void anotherModelReadsThePictureAgain() throws IOException {
+        assertEquals(TOTAL, read("a.png", golden, true));
+        modelDigest = "other";
         assertEquals(new PictureText.Read("Sum  34,73"), read("a.png", golden.replace("Total", "Sum"), true));
     }
 

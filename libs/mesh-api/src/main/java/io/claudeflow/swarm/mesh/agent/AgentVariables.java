@@ -48,6 +48,8 @@ public final class AgentVariables {
     public static final String MEMORY_URL = "SWARM_MEMORY_URL";
     /** The URL of the neural service; absent if the swarm has none. */
     public static final String NEURAL_URL = "SWARM_NEURAL_URL";
+    /** In an agent's pod: a digest of the models for text recognition that the SwarmCluster declares; absent if it declares none. */
+    public static final String RECOGNITION_DIGEST = "AGENT_RECOGNITION_DIGEST";
     /** The URL of the autoscaler; absent if the swarm has none. */
     public static final String AUTOSCALER_URL = "SWARM_AUTOSCALER_URL";
     public static final List<String> SERVICE_URLS = List.of(MEMORY_URL, NEURAL_URL, AUTOSCALER_URL);

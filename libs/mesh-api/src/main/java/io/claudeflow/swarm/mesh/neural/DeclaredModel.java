@@ -17,6 +17,8 @@ public record DeclaredModel(String name, String type, String path, String sha256
     public static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
     /** The built-in model that forecasts the swarm's own metrics, and learns from them. */
     public static final String SWARM_LOAD = "swarm-load";
+    /** The types of the models that read pictures. */
+    public static final Set<String> RECOGNITION_TYPES = Set.of("text-detection", "text-recognition");
 
     public DeclaredModel {
         agents = Set.copyOf(agents);

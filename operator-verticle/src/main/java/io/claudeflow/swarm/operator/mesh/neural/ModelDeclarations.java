@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the models of a SwarmCluster and its agents. A name belongs to the first that gives it: the cluster, then the oldest agent. */
 public final class ModelDeclarations {
-    private static final Set<String> RECOGNITION_TYPES = Set.of("text-detection", "text-recognition");
-
     private ModelDeclarations() {}
 
     /**
@@ -35,7 +33,8 @@ public final class ModelDeclarations {
                 .forEach(model -> models.merge(model.name(), model, ModelDeclarations::joined));
         return models.values()
                 .stream()
-                .filter(model -> cluster.getSpec().servesNeural() || RECOGNITION_TYPES.contains(model.type()))
+                .filter(model -> cluster.getSpec().servesNeural()
+                        || DeclaredModel.RECOGNITION_TYPES.contains(model.type()))
                 .toList();
     }
 

@@ -2,10 +2,12 @@ package io.claudeflow.swarm.operator.shared.identity;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
+import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
+import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.spec.ClusterNames;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
@@ -20,6 +22,8 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parts shared by all pods that run an agent: the gateway's address, the pod's own token, a workspace. */
@@ -59,6 +63,7 @@ public final class AgentPodParts {
         }
         if (cluster.runsNeural()) {
             env.add(PodParts.env(AgentVariables.NEURAL_URL, scheme + names.neuralApi()));
+            recognitionDigest(cluster).ifPresent(digest -> env.add(PodParts.env(AgentVariables.RECOGNITION_DIGEST, digest)));
         }
         if (cluster.usesLlm()) {
             env.add(PodParts.env(LlmVariables.GATEWAY_URL, scheme + names.modelGatewayApi()));
@@ -71,6 +76,16 @@ public final class AgentPodParts {
             env.add(PodParts.env(AgentVariables.AUTOSCALER_URL, scheme + names.autoscalerApi()));
         }
         return env;
+    }
+
+    /** Agents keep recognised texts under this digest, so that other models read the pictures again. */
+    private static Optional<String> recognitionDigest(SwarmClusterSpec cluster) {
+        return Stream.ofNullable(cluster.neural())
+                .flatMap(neural -> neural.models().stream())
+                .filter(model -> model.type() != null && DeclaredModel.RECOGNITION_TYPES.contains(model.type()))
+                .map(model -> model.name() + " " + model.path() + " " + model.sha256() + "\n")
+                .reduce(String::concat)
+                .map(Sha256::hex);
     }
 
     public static List<VolumeMount> mounts(String workspace) {

@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.operator.mesh.agent;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
 import io.claudeflow.swarm.api.v1alpha1.SwarmAgent;
 import io.claudeflow.swarm.api.v1alpha1.SwarmCluster;
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
@@ -13,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Golden tests for a SwarmAgent: its desired Pod, the next action and its status, with and without an existing Pod and connection. */
@@ -26,6 +30,21 @@ public class AgentPodTest {
         var agent = KubernetesClients.JSON.unmarshal("metadata: {name: a, uid: u}\nspec: {type: coder}",
                 SwarmAgent.class);
         return AgentPod.desired(agent, Golden.SWARM, Golden.IMAGES, cluster);
+    }
+
+    @Test
+    void onlyOtherModelsForTextRecognitionChangeThePod() {
+        var builtIn = podWithModels("");
+        var declared = podWithModels("{name: reader, type: text-recognition, path: /greek.onnx}");
+
+        assertEquals(builtIn, podWithModels("{name: demand, type: prediction, path: /demand.onnx}, {name: untyped}"));
+        assertNotEquals(builtIn, declared);
+        assertNotEquals(declared, podWithModels("{name: reader, type: text-recognition, path: /arabic.onnx}"));
+    }
+
+    private static Pod podWithModels(String models) {
+        return podIn(KubernetesClients.JSON.unmarshal("topology: mesh\nneural: {models: [" + models + "]}",
+                SwarmClusterSpec.class));
     }
 
     @TestFactory
