@@ -12,11 +12,13 @@ public record DateOrder(String separator, boolean dayFirst) {
     public static final String OPEN = "nothing shows whether the day or the month comes first";
     /** The doubt about a date that has two readings, if the answer has the one that is usual in the document's country. It is stored too. */
     public static final String USUAL = "only the currency or the address suggests whether the day or the month comes first";
+    /** The doubt about a date that has two readings, if the answer lacks the one that is usual in the document's country. It is stored too. */
+    public static final String UNUSUAL = "the currency or the address suggests the other order of day and month";
     private static final Pattern START = Pattern.compile("(\\d\\d?) ?([^\\p{L}\\d]) ?(\\d\\d?)(?![\\p{L}\\d])");
 
     /** Whether this doubt is about the order of day and month, so that a table may settle it. */
     public static boolean isOpen(String doubt) {
-        return doubt.equals(OPEN) || doubt.equals(USUAL);
+        return doubt.equals(OPEN) || doubt.equals(USUAL) || doubt.equals(UNUSUAL);
     }
 
     /**

@@ -77,9 +77,9 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
                         var usual = usualOrders.computeIfAbsent(place.file(), file -> UsualDateOrder
                                 .of(sections.stream().filter(one -> one.passage.file().equals(file)).toList()));
                         openDates.put(pointer,
-                                DateOrder.of(place.match(), answer.at(pointer)).filter(usual::agreesWith).isPresent()
-                                        ? DateOrder.USUAL
-                                        : DateOrder.OPEN);
+                                DateOrder.of(place.match(), answer.at(pointer))
+                                        .map(usual::doubtAbout)
+                                        .orElse(DateOrder.OPEN));
                     }
                 }
                 case ValuePlaces.Missing(var doubt) -> {

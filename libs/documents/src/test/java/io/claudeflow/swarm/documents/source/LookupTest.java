@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,12 +131,16 @@ class LookupTest {
             Austin, TX 78701; Miami, FL 33101; SWIFT CHASUS33; $12.00 | 2026-06-10
             Bill to Austin, TX 78701; our IBAN DE02 1203; $12.00      |
             Seattle, WA 98109; total 12,00 €                          |
+            Boise, ID 83702; $12.00                                   | 2026-06-10
+            Auckland; Customer ID 48213; Invoice IN 10234; $12.00     |
+            Customer ID 48213; total 12,00 €                          | 2026-10-06
             Pune, USD 12.00                                           |
             EUROPA FARM 12.00, Rm 12                                  |
             """)
-    void onlyTheReadingOfTheDocumentsCountryIsUsual(String signs, String usual) {
+    void onlyTheReadingOfTheDocumentsCountryIsUsual(String signs, @Nullable String usual) {
+        var otherwise = usual == null ? DateOrder.OPEN : DateOrder.UNUSUAL;
         for (var date : List.of("2026-10-06", "2026-06-10")) {
-            assertEquals(Map.of("/0", date.equals(usual) ? DateOrder.USUAL : DateOrder.OPEN),
+            assertEquals(Map.of("/0", date.equals(usual) ? DateOrder.USUAL : otherwise),
                     lookUp("[\"" + date + "\"]", "06/10/2026\n" + signs).openDates());
         }
     }

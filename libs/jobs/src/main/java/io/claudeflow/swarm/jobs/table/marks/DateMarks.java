@@ -49,11 +49,14 @@ public final class DateMarks {
         if (!isOpen(facts)) {
             return;
         }
+        var doubt = facts.path("doubt").asText();
+        // The country counts like one date, so that a few invoices from the United States do not confirm a misread British date.
+        int against = opposite + (doubt.equals(DateOrder.UNUSUAL) ? 1 : 0);
         // A sender may not follow its country, so a clear order of the table prevails.
         if (opposite > CLEAR_RATIO * same) {
             facts.put("doubt",
                     "the other dates of the table have the " + (order.dayFirst() ? "month" : "day") + " first");
-        } else if (same > CLEAR_RATIO * opposite || facts.path("doubt").asText().equals(DateOrder.USUAL)) {
+        } else if (same > CLEAR_RATIO * against || doubt.equals(DateOrder.USUAL)) {
             facts.put("found", true).remove("doubt");
         }
     }

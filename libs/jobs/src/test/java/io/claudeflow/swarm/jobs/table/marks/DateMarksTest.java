@@ -49,11 +49,28 @@ class DateMarksTest {
                 warningOfUsualDate(monthFirst));
     }
 
+    @Test
+    void onlyManyDatesConfirmAnOrderThatTheDocumentsCountryContradicts() {
+        assertEquals("to check: due: " + DateOrder.UNUSUAL, warningOfUnusualDate(20));
+        assertEquals("", warningOfUnusualDate(21));
+    }
+
+    private static String warningOfUnusualDate(int agreeing) {
+        return warningOfDate(DateOrder.UNUSUAL,
+                IntStream.range(0, agreeing)
+                        .mapToObj(_ -> run("25/10/2026", "2026-10-25", false))
+                        .toArray(JsonNode[]::new));
+    }
+
     private static String warningOfUsualDate(JsonNode... others) {
-        var usual = run("06/10/2026", "2026-10-06", true);
-        RunMarks.change(usual, sources -> sources.withObject("/values/~1due").put("doubt", DateOrder.USUAL));
+        return warningOfDate(DateOrder.USUAL, others);
+    }
+
+    private static String warningOfDate(String doubt, JsonNode... others) {
+        var doubted = run("06/10/2026", "2026-10-06", true);
+        RunMarks.change(doubted, sources -> sources.withObject("/values/~1due").put("doubt", doubt));
         var runs = new StoredRuns();
-        runs.add(usual);
+        runs.add(doubted);
         runs.addAll(List.of(others));
         DateMarks.settle(runs);
         return runs.getFirst().at("/warnings/0").asText();
