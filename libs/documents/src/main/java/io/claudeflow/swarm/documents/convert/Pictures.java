@@ -144,7 +144,9 @@ final class Pictures {
         boolean fits = Math.max(width, height) <= MAX_SIDE && (long) width * height <= MAX_PIXELS;
         if (ACCEPTED.contains(format) && frames == 1 && fits && Files.size(input) <= MAX_BYTES
                 && Stream.of(ExifDirectoryBase.class, XmpDirectory.class, IptcDirectory.class)
-                        .allMatch(kind -> tags.getDirectoriesOfType(kind).isEmpty())) {
+                        .allMatch(kind -> tags.getDirectoriesOfType(kind).isEmpty())
+                // Only decoding tells whether a part of a damaged JPEG is missing.
+                && (!format.equals("jpeg") || JpegTags.removed(Files.readAllBytes(input)).isPresent())) {
             return "image/" + format;
         }
         if (format.equals("jpeg") && fits && orientation(tags).isEmpty()

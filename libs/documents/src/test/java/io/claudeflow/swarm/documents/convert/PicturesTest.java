@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -120,6 +121,15 @@ class PicturesTest {
 
         assertEquals("image/jpeg 300x200",
                 prepare(HexFormat.of().parseHex(tagged.substring(0, tagged.length() - 400))));
+        assertEquals("to check: the picture is damaged, and a part of it is missing", warnings.getFirst());
+    }
+
+    @Test
+    void aPhotoWithoutTagsAndWithoutItsEndHasAWarningToo() throws IOException {
+        var whole = picture(300, 200, "jpeg");
+
+        assertEquals("image/jpeg", prepare(whole));
+        assertEquals("image/jpeg 300x200", prepare(Arrays.copyOf(whole, whole.length - 200)));
         assertEquals("to check: the picture is damaged, and a part of it is missing", warnings.getFirst());
     }
 
