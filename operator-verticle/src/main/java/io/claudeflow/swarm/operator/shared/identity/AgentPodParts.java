@@ -23,7 +23,6 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parts shared by all pods that run an agent: the gateway's address, the pod's own token, a workspace. */
@@ -80,8 +79,12 @@ public final class AgentPodParts {
 
     /** Agents keep recognised texts under this digest, so that other models read the pictures again. */
     private static Optional<String> recognitionDigest(SwarmClusterSpec cluster) {
-        return Stream.ofNullable(cluster.neural())
-                .flatMap(neural -> neural.models().stream())
+        var neural = cluster.neural();
+        if (neural == null) {
+            return Optional.empty();
+        }
+        return neural.models()
+                .stream()
                 .filter(model -> model.type() != null && DeclaredModel.RECOGNITION_TYPES.contains(model.type()))
                 .map(model -> model.name() + " " + model.path() + " " + model.sha256() + "\n")
                 .reduce(String::concat)
