@@ -50,7 +50,7 @@ public record PictureReader(Services services, String taskUid, boolean keeps, bo
         }
         try {
             var memory = new ArchiveClient(services.memory(), wanted, output);
-            var path = StoredRecognition.path(AttemptLog.owner(taskUid), services.modelDigest() + picture.identity());
+            var path = StoredRecognition.path(AttemptLog.owner(taskUid), services.modelDigest(), picture.identity());
             var kept = fresh ? Optional.<Recognition>empty() : find(memory, path);
             if (kept.isPresent()) {
                 return text(kept.get());

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.awt.image.BufferedImage;
@@ -129,6 +130,23 @@ abstract class PhotoScenarios {
         assertEquals(List.of(false, false),
                 provider.served.stream().map(turn -> turn.request().toString().contains("Harbour")).toList(),
                 "the two calls of the model have none of the recognised text");
+    }
+
+    @Tag("thorough")
+    @Test
+    void theConsoleUsesTheKeptRecognitionAndElseAsksTheService() throws IOException {
+        receipt("Elm Florist", "61.20").writePhoto(answered("sideways.jpg", "Elm Florist", "61.2"), 90);
+        var task = terminal.value("extract > /dev/null; forget_models > /dev/null; jq -r .task report.json");
+        var words = RunningConsole.reading("tasks/" + task + "/document/words?item=in/sideways.jpg&page=1");
+
+        var upright = terminal.stdout(words).json().path("values").path("/total");
+        terminal.ok("models").says("small-det OnDemand", "small-rec OnDemand");
+        terminal.ok("swarm memory list swarm.reuse/recognized.pictures | grep -o 'recognized.pictures/\\S*'"
+                + " | while read -r key; do swarm memory delete swarm.reuse/$key; done");
+        var sideways = terminal.stdout(words).json().path("values").path("/total");
+
+        assertTrue(upright.path("width").asDouble() > upright.path("height").asDouble(), upright::toString);
+        assertEquals(upright.path("x").asDouble(), sideways.path("y").asDouble(), 0.01);
     }
 
     @Tag("thorough")

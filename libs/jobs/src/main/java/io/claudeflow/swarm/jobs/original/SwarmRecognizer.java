@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.jobs.original;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.api.v1alpha1.cluster.NeuralSpec;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.service.NeuralClient;
 import io.claudeflow.swarm.documents.DocumentImage;
@@ -8,6 +9,7 @@ import io.claudeflow.swarm.documents.page.RecognizedText;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.memory.StoredRecognition;
+import io.claudeflow.swarm.spec.RecognitionModels;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -19,7 +21,9 @@ record SwarmRecognizer(SwarmConnection swarm) implements Recognizer {
     @Override
     public Optional<RecognizedText> kept(DocumentImage image) throws IOException, InterruptedException {
         try {
-            return Optional.of(read(swarm.get("memory", StoredRecognition.path(ANY_TASK, image.identity()))));
+            var neural = Json.MAPPER.convertValue(swarm.cluster().json().path("spec").get("neural"), NeuralSpec.class);
+            var path = StoredRecognition.path(ANY_TASK, RecognitionModels.digest(neural).orElse(""), image.identity());
+            return Optional.of(read(swarm.get("memory", path)));
         } catch (SwarmException | IllegalArgumentException absentOrDamaged) {
             return Optional.empty();
         }

@@ -18,9 +18,10 @@ public final class StoredRecognition {
      * Returns the URL path of a picture's recognition.
      *
      * @param owner the task for which an agent asks. A person may give any name
+     * @param modelDigest identifies the declared models for text recognition; empty: the built-in models are used
      * @param identity a text that is equal for equal pictures
      */
-    public static String path(String owner, String identity) {
-        return PATH + "/" + owner + "/" + Sha256.hex(VERSION + " " + identity);
+    public static String path(String owner, String modelDigest, String identity) {
+        return PATH + "/" + owner + "/" + Sha256.hex(VERSION + " " + modelDigest + identity);
     }
 }

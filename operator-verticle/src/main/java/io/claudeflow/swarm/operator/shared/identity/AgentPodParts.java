@@ -2,13 +2,12 @@ package io.claudeflow.swarm.operator.shared.identity;
 
 import io.claudeflow.swarm.api.v1alpha1.cluster.SwarmClusterSpec;
 import io.claudeflow.swarm.api.v1alpha1.pod.ResourcesSpec;
-import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
 import io.claudeflow.swarm.mesh.environment.MeshVariables;
 import io.claudeflow.swarm.mesh.gateway.LlmVariables;
-import io.claudeflow.swarm.mesh.neural.DeclaredModel;
 import io.claudeflow.swarm.spec.ClusterNames;
+import io.claudeflow.swarm.spec.RecognitionModels;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -22,7 +21,6 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Parts shared by all pods that run an agent: the gateway's address, the pod's own token, a workspace. */
@@ -62,7 +60,8 @@ public final class AgentPodParts {
         }
         if (cluster.runsNeural()) {
             env.add(PodParts.env(AgentVariables.NEURAL_URL, scheme + names.neuralApi()));
-            recognitionDigest(cluster).ifPresent(digest -> env.add(PodParts.env(AgentVariables.RECOGNITION_DIGEST, digest)));
+            RecognitionModels.digest(cluster.neural())
+                    .ifPresent(digest -> env.add(PodParts.env(AgentVariables.RECOGNITION_DIGEST, digest)));
         }
         if (cluster.usesLlm()) {
             env.add(PodParts.env(LlmVariables.GATEWAY_URL, scheme + names.modelGatewayApi()));
@@ -75,20 +74,6 @@ public final class AgentPodParts {
             env.add(PodParts.env(AgentVariables.AUTOSCALER_URL, scheme + names.autoscalerApi()));
         }
         return env;
-    }
-
-    /** Agents keep recognised texts under this digest, so that other models read the pictures again. */
-    private static Optional<String> recognitionDigest(SwarmClusterSpec cluster) {
-        var neural = cluster.neural();
-        if (neural == null) {
-            return Optional.empty();
-        }
-        return neural.models()
-                .stream()
-                .filter(model -> model.type() != null && DeclaredModel.RECOGNITION_TYPES.contains(model.type()))
-                .map(model -> model.name() + " " + model.path() + " " + model.sha256() + "\n")
-                .reduce(String::concat)
-                .map(Sha256::hex);
     }
 
     public static List<VolumeMount> mounts(String workspace) {
