@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.replica.ReplicaClient;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
+import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,10 +27,13 @@ public final class MemoryClient {
     private static final int FULL = 507;
     private static final int CONNECTIONS = 5;
     private static final int MAX_BUSY_ATTEMPTS = 12;
+    /** An item begins by looking here for an earlier result. */
+    private static final String KEPT_RESULTS = "/v1/memory/" + ItemSettings.REUSE_NAMESPACE + "/";
 
     private final ReplicaClient client;
     private final String url;
     private final TokenFile token;
+    private final RequestOrder order = new RequestOrder(2 * CONNECTIONS);
     private long successes;
 
     /** @param warning a sentence for the status of the task; null: there is none */
@@ -69,6 +73,14 @@ public final class MemoryClient {
 
     /** Fails with Unavailable if there is no whole response. Any request but a POST is repeated at another gateway before that. */
     Future<Reply> send(HttpMethod method, String path, Map<String, String> headers, Buffer body, Duration deadline) {
+        Supplier<Future<Reply>> request = () -> exchange(method, path, headers, body, deadline);
+        return method.equals(HttpMethod.GET) && path.startsWith(KEPT_RESULTS)
+                ? order.whenQuiet(request)
+                : order.atOnce(request);
+    }
+
+    private Future<Reply> exchange(HttpMethod method, String path, Map<String, String> headers, Buffer body,
+            Duration deadline) {
         var options = new RequestOptions().setMethod(method).setAbsoluteURI(url + path).setTimeout(deadline.toMillis());
         headers.forEach(options::putHeader);
         return token.read()
