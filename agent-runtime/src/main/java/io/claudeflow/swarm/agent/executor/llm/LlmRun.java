@@ -49,6 +49,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -124,11 +125,10 @@ final class LlmRun implements StepRun {
                 // The kept answer may be that of an earlier attempt, whose conversation is not archived yet.
                 checkpoint = resumed().orElse(null);
                 waiting.set(request.mask().on(reused.get().value()));
-                sources.lookUp(reused.get().value(), step.work().getAnswer(),
+                return lookUp(sources, reused.get(),
                         lists.ofKept(reused.get().value(), files.items().keptDoubts())
                                 .and(new Doubts(files.items().readingDoubts(), Map.of()))
-                                .and(brokenValues(reused.get().value())));
-                return reused.get();
+                                .and(brokenValues(reused.get().value())), reused.get().value());
             }
             var end = converse(sources, lists);
             // The combined verdict of a review in pieces has more fields than the model's schema.
@@ -137,13 +137,10 @@ final class LlmRun implements StepRun {
                 if (files.items().reuses() && !lacksSecret(text)) {
                     waiting.keepWith(lists.doubts());
                 }
-                sources.lookUp(text, step.work().getAnswer(), lists.doubts().and(brokenValues(text)));
+                return lookUp(sources, answered(text), lists.doubts().and(brokenValues(text)), text);
             }
             return switch (end) {
-                case ConversationLoop.Answered(var text) ->
-                    new StepOutcome(StepOutcome.End.SUCCEEDED, 0, answer(text), false, duration(), "").with(
-                            new InlineResult(answer(text), false)
-                                    .masked(sawMasked ? request.mask().variables() : Set.of()));
+                case ConversationLoop.Answered(var text) -> answered(text);
                 case ConversationLoop.Paused(var pause) ->
                     new StepOutcome(StepOutcome.End.PAUSED, -1, "", false, duration(), "", pause, "");
             };
@@ -173,6 +170,24 @@ final class LlmRun implements StepRun {
                         .log("a conversation ended by a defect"));
                 return ended(StepOutcome.End.FAILED, "a defect of the agent ended the step: " + e);
             });
+        }
+    }
+
+    private StepOutcome answered(String text) {
+        return new StepOutcome(StepOutcome.End.SUCCEEDED, 0, answer(text), false, duration(), "")
+                .with(new InlineResult(answer(text), false).masked(sawMasked ? request.mask().variables() : Set.of()));
+    }
+
+    /** A step that is cancelled while it waits for its pictures still reports its answer, because that answer is paid for. */
+    private StepOutcome lookUp(StepSources sources, StepOutcome answered, Doubts doubts, String text)
+            throws IOException {
+        try {
+            sources.lookUp(text, step.work().getAnswer(), doubts);
+            return answered;
+        } catch (CancellationException e) {
+            var stopped = agent.stopped().filter(one -> one.end() == StepOutcome.End.CANCELLED).orElseThrow(() -> e);
+            sources.reportNotChecked(doubts);
+            return answered.as(StepOutcome.End.CANCELLED, stopped.message());
         }
     }
 

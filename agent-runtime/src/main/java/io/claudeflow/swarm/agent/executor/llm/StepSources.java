@@ -91,6 +91,13 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
         }
     }
 
+    /** Reports that the step was cancelled before its answer was looked up. */
+    void reportNotChecked(Doubts doubts) throws IOException {
+        var verdict = SourceVerdict.notChecked("the job was stopped before the picture was read")
+                .with(doubts.masked(output.mask()::on), "document");
+        output.sources(verdict.sources().withContent(content()), verdict.warning());
+    }
+
     /** Turns the step's warnings about what the model did not get into doubts. */
     private Doubts gaps(String answer) {
         var value = parsed(answer);

@@ -49,7 +49,7 @@ final class ItemPages {
             var step = task.steps().get(at);
             if (isRun(step)
                     && (subtask == null || workflow.label(step.path()).split("/", -1)[0].equals(subtask))
-                    && (query.phase() == null || query.phase() == StepSummary.phase(step))) {
+                    && (query.phase() == null || query.phase() == StepSummary.phase(task, step))) {
                 if (page.size() == query.limit() || chars >= RESULT_CHARS) {
                     return new TaskRequests.Items(page, String.valueOf(at - 1));
                 }

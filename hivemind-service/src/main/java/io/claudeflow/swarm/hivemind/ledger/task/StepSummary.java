@@ -37,18 +37,25 @@ public record StepSummary(String subtask, @Nullable String item, String phase, @
                 sources.stream().flatMap(own -> Stream.of(own.warning(), own.loss())).filter(text -> !text.isEmpty()),
                 new TaskOutputs(task).warnings(step).stream()).toList();
         var assignment = step.assignment();
+        var phase = phase(task, step);
+        var message = phase == SubtaskState.Phase.COMPLETED ? null : message(step);
         return new StepSummary(label[0], label.length == 1 ? null : label[1],
-                phase(step).word(),
+                phase.word(),
                 assignment == null ? null : assignment.agentName(), step.begun(),
                 last == null ? null : Durations.format(Duration.ofMillis(last.millis())), step.exitCode(),
-                end == null ? null : end.result(), end != null && end.truncated(), message(step),
+                end == null ? null : end.result(), end != null && end.truncated(), message,
                 Results.key(step.resultOrEmpty(), end != null && end.truncated()), step.path(),
                 warnings.isEmpty() ? null : warnings,
                 sources.flatMap(own -> ItemSources.parse(own.json())).orElse(null),
                 sources.filter(own -> !own.digest().isEmpty())
                         .map(own -> AgentVariables.RESULTS + "/" + own.digest())
                         .orElse(null),
-                SpentBudget.namedIn(message(step)).map(EnumNames::pascal).orElse(null));
+                SpentBudget.namedIn(message).map(EnumNames::pascal).orElse(null));
+    }
+
+    /** The phase of a run. An item that has its answer counts as completed, even if its task was being stopped by then. */
+    public static SubtaskState.Phase phase(Task task, Step step) {
+        return new TaskSources(task).wasAnsweredLate(step) ? SubtaskState.Phase.COMPLETED : phase(step);
     }
 
     public static SubtaskState.Phase phase(Step step) {

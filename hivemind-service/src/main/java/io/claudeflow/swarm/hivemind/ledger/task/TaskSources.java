@@ -29,10 +29,24 @@ public final class TaskSources {
         wanted = ItemSettings.of(task.spec().agentFields()).looksUp();
     }
 
-    /** Empty unless the step is a completed item of a prompt in a task with each.sources. */
+    /**
+     * Whether the step is an item whose answer has arrived while its task was being stopped. The ledger ends such a step as cancelled, but keeps its
+     * result. Unlike a script, a prompt that is cut off has no result.
+     */
+    boolean wasAnsweredLate(Step step) {
+        var end = step.end();
+        return end != null && end.kind() == Step.End.Kind.CANCELLED && !end.truncated()
+                && !step.resultOrEmpty().isEmpty() && isItemOfPrompt(step);
+    }
+
+    private boolean isItemOfPrompt(Step step) {
+        return step.path().startsWith(StepKey.SUB) && step.begun() > 0 && task.spec().prompts(step.path())
+                && task.spec().workflow().item(step.path()) != null;
+    }
+
+    /** Empty unless the step is an answered item of a prompt in a task with each.sources. */
     Optional<StepOutput.Sources> of(Step step) {
-        if (!wanted || !step.path().startsWith(StepKey.SUB) || step.begun() == 0 || !outputs.completed(step)
-                || !task.spec().prompts(step.path()) || task.spec().workflow().item(step.path()) == null) {
+        if (!wanted || !isItemOfPrompt(step) || !outputs.completed(step) && !wasAnsweredLate(step)) {
             return Optional.empty();
         }
         return Optional.ofNullable(outputs.of(step)).map(StepOutput::sources).or(() -> Optional.of(UNRECORDED));

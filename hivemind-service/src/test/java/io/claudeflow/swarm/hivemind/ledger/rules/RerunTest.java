@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reruns and items from results, with one agent whose runs the test decides. */
 class RerunTest {
@@ -114,6 +116,24 @@ class RerunTest {
                 false, "ended with exit code 4: bad", null, "sub/each/1", null, null, null, null),
                 StepSummary.of(task, task.steps().get(2)));
         assertEquals("Cancelled", StepSummary.of(task, task.steps().get(3)).phase());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"llm, Completed", "shell, Cancelled"})
+    void anAnswerThatArrivesDuringACancellationIsListedButNotTheOutputOfAStoppedScript(String executor, String phase) {
+        ledger.apply(new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null),
+                Samples.submit("t", TaskOrigin.KUBERNETES, TaskSpec.builder()
+                        .script("")
+                        .executor(executor)
+                        .workflow(new Workflow(List.of(EACH.each(List.of("a", "b"))), false))
+                        .build()));
+        var key = ledger.task("t").key(Objects.requireNonNull(ledger.task("t").step("sub/each/0")));
+        ledger.apply(new LedgerCommand.Assign(key, Samples.assignment("a")), new LedgerCommand.Cancel("t", "enough"),
+                Fixtures.stepFinished(key, "a", LedgerCommand.Ending.CANCELLED, 0, "{}", false, 5, ""));
+
+        var task = ledger.task("t");
+        assertEquals(List.of(phase, "Cancelled"),
+                task.steps().stream().skip(1).map(step -> StepSummary.of(task, step).phase()).toList());
     }
 
     @Test

@@ -43,7 +43,7 @@ final class InterruptedJobs {
     static String reason(SwarmTask task, Instant now) {
         return end(task, task.getMetadata().getGeneration() - 1).filter(end -> !end.isAfter(now)).isPresent()
                 ? "it was interrupted, and nobody has resumed it within " + Interruption.LIFETIME.toDays() + " days"
-                : "spec.cancel is true";
+                : "it was stopped on request";
     }
 
     private static Optional<Instant> end(SwarmTask task, long generation) {
