@@ -36,11 +36,13 @@ export async function blob(path) {
   return (await request(path)).blob();
 }
 
-/** A plain link could not send the token. @param {string} path @param {string} name */
+/** A plain link could not send the token. Returns the headers of the answer. @param {string} path @param {string} name */
 export async function download(path, name) {
-  const href = URL.createObjectURL(await blob(path));
+  const response = await request(path);
+  const href = URL.createObjectURL(await response.blob());
   Object.assign(document.createElement('a'), { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  return response.headers;
 }
 
 /** @param {string} code */

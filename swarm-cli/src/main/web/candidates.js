@@ -1,12 +1,12 @@
 // Who has won, and what each candidate has done.
 /** @import { Candidate, Place, Proof, Spec, Task } from './types.js' */
 import { html, nothing } from './lib/lit-html.js';
-import { diffBlock, patchOf, patchView } from './changes.js';
+import { diffBlock, patchButtons, patchOf, patchView } from './changes.js';
 import { conversationOf } from './conversation.js';
 import { parts } from './parts.js';
 import { withQuery } from './place.js';
 import { lastLines } from './steps.js';
-import { act, badge, block, card, counted, grouped, onSubmit, sentenceEnd, verdict } from './widgets.js';
+import { act, badge, block, card, counted, grouped, onSubmit, sentenceEnd, verdict, whenLoaded } from './widgets.js';
 
 const NAMED_FILES = 3;
 /** @type {Record<string, string>} */
@@ -49,7 +49,7 @@ export function candidates(path, place, task, version) {
       ${proof ? html`<p>${won}</p>` : nothing}
       ${proof?.expectations ? html`<p>It changes these lines of existing tests:</p>${diffBlock(proof.expectations.trimEnd(), 'Changed expectations')}` : nothing}
       ${!changed && task.status.result ? html`<p>It says: ${task.status.result}</p>` : nothing}
-      ${changed ? html`<p>To get its patch: <code>swarm task diff ${place.name} | git apply</code></p>` : nothing}`) : nothing}
+      ${changed ? whenLoaded(patchOf(path, '', task.status.finishedAt ?? version), patchButtons) : nothing}`) : nothing}
     ${parts(path, place, task, version)}
     ${rows.length || baseline ? card(inTurn ? 'Candidates, in turn' : 'Candidates', html`
       <table class="candidates" ?hidden=${!rows.length}>

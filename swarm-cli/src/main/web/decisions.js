@@ -2,6 +2,7 @@
 /** @import { Decision, DecisionDetails } from './types.js' */
 import { html, nothing } from './lib/lit-html.js';
 import { live } from './api.js';
+import { command, withSelection } from './commands.js';
 import { linkTo } from './place.js';
 import { act, ago, badge, card, onSubmit, table, toneOf, verdict, whenLoaded } from './widgets.js';
 
@@ -11,7 +12,7 @@ const turnout = ({ electorate }) => `${electorate.filter(voter => voter.voted).l
 export const decisionList = () => card('The latest 100', whenLoaded(live('decisions'), (/** @type {{decisions: Decision[]}} */ { decisions }) =>
   table(['Question', 'State', 'Choice', 'Voted', 'Opened'], decisions.map(one => [
     html`<a href=${linkTo('decisions', one.id)}>${one.question}</a>`, badge(one.outcome ?? one.state), one.option?.slice(0, 80), turnout(one), ago(one.openedAt),
-  ]), 'There is no decision yet. Ask the agents with: swarm decision propose QUESTION')));
+  ]), withSelection('There is no decision yet. Ask the agents with: swarm decision propose QUESTION'))));
 
 /** @param {string} id */
 export function decisionScreen(id) {
@@ -49,7 +50,7 @@ function result({ decision, ballots, recount }) {
       ${table(['Option', 'Votes', 'Share'], votes.map(([option, count]) => [option, count, html`<progress max=${total || 1} value=${count} aria-label=${option}></progress>`]), '')}
       ${recount?.right
         ? html`<p class="muted">Recounted on your machine: no ballot is missing or changed, and the result is the same.</p>`
-        : html`<p class="error">The recount on your machine differs. For details, run swarm decision recount ${decision.id}</p>`}`)}
+        : html`<p class="error">The recount on your machine differs. For details, run ${command(`decision recount ${decision.id}`)}</p>`}`)}
     ${card('Ballots', table(['Round', 'Agent', 'Choice', 'Reason'],
       ballots?.ballots.map(ballot => [ballot.round, names.get(ballot.agentUid), ballot.choice, ballot.reason]) ?? [], 'Nobody has voted.'))}`;
 }

@@ -35,7 +35,8 @@ function tolerance({ status: { mesh } }, replicas) {
   const details = html`<p>${ready.length} of ${counted(voters, 'replica')} ${ready.length === 1 ? 'is' : 'are'} ready, and a quorum needs ${quorum}.
     ${spare > 0 && fullest > spare ? `It does not survive the loss of the node that runs ${fullest} of them.` : ''}</p>`;
   if (!mesh?.leader || spare < 0) return verdict('bad', 'The hive-mind has no quorum.', details);
-  return spare > 0
-    ? verdict('good', `The hive-mind survives the loss of ${counted(spare, 'replica')}.`, details)
-    : verdict('warn', 'The hive-mind stops until a lost replica is back.', details);
+  if (spare > 0) return verdict('good', `The hive-mind survives the loss of ${counted(spare, 'replica')}.`, details);
+  return ready.length < voters
+    ? verdict('warn', 'The hive-mind works, but it stops if it loses another replica.', details)
+    : verdict('good', 'The hive-mind is healthy.', html`${details}<p>It has no spare replica, so it pauses during a restart.</p>`);
 }

@@ -1,5 +1,6 @@
 // What the page knows about the swarm, built from the stream of changes.
 /** @import { Agent, Attempt, Change, Cluster, SwarmEvent, TaskRow } from './types.js' */
+import { selectSwarm } from './commands.js';
 
 const KEPT_ATTEMPTS = 50_000;
 const KEPT_EVENTS = 12;
@@ -61,8 +62,10 @@ export class SwarmState {
     } else if ('event' in change) {
       if (this.#past) this.#past.push(change.event);
       else this.#happened(change.event);
-    } else if (change.source === 'cluster') update(this.clusters, change);
-    else if (change.source === 'agents') update(this.agents, change);
+    } else if (change.source === 'cluster') {
+      update(this.clusters, change);
+      selectSwarm(this.cluster?.selection ?? '');
+    } else if (change.source === 'agents') update(this.agents, change);
     else if (change.source === 'tasks') update(this.resources, change);
     else if (change.source === 'tables') change.items.forEach(row => this.#tables.set(row.job?.table ?? '', row));
     else {

@@ -21,7 +21,7 @@ export interface TaskRow {
 
 /** What `swarm fix` or `swarm extract` was asked, and how it has ended. `table` is the id of a table of several tasks. */
 export interface Job {
-  place: string; work: string; cost: string; table: string;
+  place: string; work: string; cost: string; table: string; isTable: boolean;
   outcome: { verdict: string; detail: string; interrupted: boolean };
 }
 
@@ -45,6 +45,8 @@ export type Change =
 
 export interface Task {
   uid: string;
+  /** Changes with each part of its table. */
+  tableVersion?: string;
   resource?: {
     metadata: { generation: number; creationTimestamp: string; labels?: Record<string, string> };
     status?: {
@@ -85,7 +87,7 @@ export interface Part {
 
 export interface Proof { proven: boolean; message: string; review?: string; expectations?: string }
 
-export interface Patch { text: string; bytes: number; files: string[]; fileCount: number }
+export interface Patch { task: string; step: string; text: string; bytes: number; files: string[]; fileCount: number; distrust: string[] }
 
 export interface Spec {
   executor?: string; setup?: string; consensus?: { check?: { task: string } };

@@ -7,13 +7,21 @@ import { card, grouped, table, verdict, whenLoaded } from './widgets.js';
 
 const COLUMNS = ['Calls', 'Input tokens', 'Of them cached', 'Output tokens', 'Cost'];
 
-/** Only dollars get a sign. @param {Usage} usage */
-export function costText({ cost, costBasis = {} }) {
+/** Only dollars get a sign. @param {Usage} usage @returns {string | undefined} */
+export function costText({ cost, costBasis = {}, models = [] }) {
   if (cost === undefined) {
-    return undefined;
+    return leastCost(models);
   }
   const digits = cost.toLocaleString('en', cost < 1 ? { maximumSignificantDigits: 3 } : { minimumFractionDigits: 2, maximumFractionDigits: 2 });
   return `${costBasis.pricesOf || costBasis.estimatedTokens ? 'about ' : ''}${costBasis.currency === 'USD' ? '$' : ''}${digits}`;
+}
+
+/** The sum of the calls that had a price, in the latest currency. A call that was cut off may have none. @param {Usage[]} models */
+function leastCost(models) {
+  const priced = models.filter(one => one.cost !== undefined);
+  const currency = priced.at(-1)?.costBasis?.currency;
+  const cost = priced.filter(one => one.costBasis?.currency === currency).reduce((sum, one) => sum + (one.cost ?? 0), 0);
+  return priced.length ? `at least ${costText({ cost, costBasis: { currency } })}` : undefined;
 }
 
 /** The cost of a task, with that of each model, and what an estimate is made from. @param {Usage} usage */
@@ -24,12 +32,12 @@ export function costByModel(usage) {
   }
   const parts = models.map(one => `${one.model}: ${costText(one) ?? 'no price'}`).join(', ');
   const sources = [costBasis.pricesOf && `the prices of ${costBasis.pricesOf}`, costBasis.estimatedTokens && 'the length of texts'].filter(Boolean);
-  return (costText(usage) ?? 'not fully known') + (models.length > 1 ? ` (${parts})` : '') + (sources.length ? `, estimated from ${sources.join(' and ')}` : '');
+  return costText(usage) + (new Set(models.map(one => one.model)).size > 1 ? ` (${parts})` : '') + (sources.length ? `, estimated from ${sources.join(' and ')}` : '');
 }
 
 /** @param {Usage} usage */
 const cells = usage =>
-  [...[usage.calls, usage.inputTokens, usage.cachedTokens, usage.outputTokens].map(count => grouped(count ?? 0)), costText(usage) ?? 'no price'];
+  [...[usage.calls, usage.inputTokens, usage.cachedTokens, usage.outputTokens].map(count => grouped(count ?? 0)), costText(usage) ?? 'not known'];
 
 /** @param {unknown} _state @param {Place} place */
 export function usageScreen(_state, place) {

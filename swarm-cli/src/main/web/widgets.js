@@ -2,6 +2,7 @@
 /** @import { Loaded, Place } from './types.js' */
 import { html, nothing } from './lib/lit-html.js';
 import { messageOf, post, signals } from './api.js';
+import { withSelection } from './commands.js';
 import { withQuery } from './place.js';
 
 const TONES = {
@@ -55,7 +56,7 @@ export const facts = values => html`<dl class="facts">${Object.entries(values).f
 /** @param {string} text */
 export function sentence(text) {
   // A name such as task_queue_depth or spec.replicas keeps its spelling.
-  return text.replace(/^[a-z](?=[a-z]*[ ,:])/, letter => letter.toUpperCase()) + (/[.!?]$/.test(text) ? '' : '.');
+  return withSelection(text).replace(/^[a-z](?=[a-z]*[ ,:])/, letter => letter.toUpperCase()) + (/[.!?]$/.test(text) ? '' : '.');
 }
 
 /** @param {unknown} title @param {unknown} content */

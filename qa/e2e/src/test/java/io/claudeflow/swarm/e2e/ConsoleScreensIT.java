@@ -28,7 +28,7 @@ class ConsoleScreensIT {
             browser.shows("from-a-browser Completed", "Result 42");
 
             for (var screen : List.of("tasks from-a-browser Completed", "agents mesh topology",
-                    "memory?namespace=screens motto", "hivemind Leader",
+                    "memory?namespace=screens motto", "hivemind The hive-mind is healthy.* Leader",
                     "scaling autoscal", "usage The swarm has used", "decisions Does it draw")) {
                 var placeAndText = screen.split(" ", 2);
                 browser.open(link.group(1) + "/#/" + placeAndText[0]);

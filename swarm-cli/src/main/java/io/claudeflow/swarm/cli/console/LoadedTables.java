@@ -1,21 +1,17 @@
 package io.claudeflow.swarm.cli.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
-import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.jobs.saved.SavedTable;
 import io.claudeflow.swarm.jobs.saved.SavedTables;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.layout.ResultTable;
-import io.claudeflow.swarm.jobs.table.results.ResultLoader;
 import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.table.OutputTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +83,7 @@ final class LoadedTables {
         var known = last;
         return known != null && resource != null && known.task().resource() != null
                 && known.task().resource().uid().equals(resource.uid())
-                && known.version().startsWith(resource.text("metadata.resourceVersion") + " ") ? known : load(call);
+                && known.version().startsWith(new TaskTables(swarm).version(resource) + " ") ? known : load(call);
     }
 
     Loaded load(Call call) throws InterruptedException {
@@ -98,7 +94,7 @@ final class LoadedTables {
         var resource = task.resource();
         var version = resource == null
                 ? ""
-                : versionOfCorrections(task).map(own -> resource.text("metadata.resourceVersion") + " " + own)
+                : versionOfCorrections(task).map(own -> new TaskTables(swarm).version(resource) + " " + own)
                         .orElse("");
         var known = last;
         if (known == null || version.isEmpty() || !known.task().uid().equals(task.uid())
@@ -124,12 +120,11 @@ final class LoadedTables {
     }
 
     private Loaded read(NamedTask task, String version) throws InterruptedException {
-        var runs = new ArrayList<JsonNode>();
-        swarm.hivemind().each(task.path() + "/items", Map.of(), "items", runs::add);
         var warnings = new ArrayList<String>();
-        var results = ResultLoader.corrected(task, Duplicates.of(task.resource()).addTo(runs), swarm::memory,
-                warnings::add);
-        return new Loaded(task, version, results, ResultTable.of(results), warnings, refusal(task), null);
+        var results = new TaskTables(swarm).read(task, warnings::add);
+        var table = ResultTable.of(results);
+        new TaskTables(swarm).noteCount(task, table);
+        return new Loaded(task, version, results, table, warnings, refusal(task), null);
     }
 
     private String refusal(NamedTask task) {

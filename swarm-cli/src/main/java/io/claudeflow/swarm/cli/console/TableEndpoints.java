@@ -2,7 +2,9 @@ package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
+import io.claudeflow.swarm.client.caller.Line;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
+import io.claudeflow.swarm.client.http.PercentEncoding;
 import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -17,6 +19,8 @@ import java.util.Map;
 
 /** The table of a task's items, page by page and as a file, and its corrections. */
 final class TableEndpoints {
+    private static final int MAX_WARNINGS = 10;
+
     private final SwarmConnection swarm;
     private final LoadedTables tables;
 
@@ -48,7 +52,7 @@ final class TableEndpoints {
         return Map.of("warning", String.join("; ", warnings));
     }
 
-    /** A download cannot show a warning, so a table that would need one is refused. */
+    /** The file has the rows that exist now. What it lacks is in the header {@code Swarm-Warnings}, percent-encoded, with one warning on each line. */
     private HttpReply file(Call call) throws InterruptedException {
         var format = TableFormat.of("." + call.get("format"))
                 .orElseThrow(() -> new SwarmException(ErrorCode.INVALID, "format: has to be csv, xlsx or jsonl"));
@@ -60,10 +64,12 @@ final class TableEndpoints {
         } catch (IOException e) {
             throw new SwarmException(ErrorCode.INVALID, "the file cannot be written: " + e.getMessage(), e);
         }
-        if (!warnings.isEmpty()) {
-            throw new SwarmException(ErrorCode.INVALID, "the file would be incomplete: " + warnings.getFirst());
+        // After an incomplete download, the job does not expire.
+        if (warnings.isEmpty()) {
+            Jobs.markCollected(swarm.api(), loaded.task(), JobLabel.EXTRACT);
         }
-        Jobs.markCollected(swarm.api(), loaded.task(), JobLabel.EXTRACT);
-        return HttpReply.of(200, "application/octet-stream", Buffer.buffer(bytes.toByteArray()));
+        var shown = warnings.stream().distinct().limit(MAX_WARNINGS).map(Line::printable).toList();
+        return HttpReply.of(200, "application/octet-stream", Buffer.buffer(bytes.toByteArray()))
+                .with("Swarm-Warnings", PercentEncoding.of(String.join("\n", shown)));
     }
 }

@@ -22,7 +22,6 @@ import io.claudeflow.swarm.jobs.input.Uploader;
 import io.claudeflow.swarm.jobs.models.ModelSetting;
 import io.claudeflow.swarm.jobs.patch.Candidate;
 import io.claudeflow.swarm.jobs.patch.Part;
-import io.claudeflow.swarm.jobs.patch.TaskChanges;
 import io.claudeflow.swarm.jobs.retry.TaskRetry;
 import io.claudeflow.swarm.jobs.submit.FollowUp;
 import io.claudeflow.swarm.jobs.table.results.RepositoryRows;
@@ -30,7 +29,6 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.taskjson.conversation.Transcript;
-import io.claudeflow.swarm.workspace.files.PatchHead;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,7 +44,6 @@ import org.jspecify.annotations.Nullable;
 /** What the console reads and does with one task. {@code name} is its name or its UID. */
 final class TaskEndpoints {
     private static final int LAST_LINES = 200;
-    private static final int PATCH_BYTES = 200 << 10;
     private static final int PAGE = 100;
     private static final int MAX_CELL_CHARS = 300;
 
@@ -60,9 +57,6 @@ final class TaskEndpoints {
      */
     private record Details(String uid, JsonNode status, @Nullable JsonNode resource,
             List<Conversation> conversations, List<Candidate> candidates, List<Part> parts) {}
-
-    /** @param files the first of the {@code fileCount} changed files */
-    private record Patch(String text, long bytes, List<String> files, int fileCount) {}
 
     private record Conversation(String title, List<Transcript.Line> lines) {}
 
@@ -80,8 +74,6 @@ final class TaskEndpoints {
                 Map.entry("GET /api/tasks/{name}/items", this::items),
                 Map.entry("GET /api/tasks/{name}/repositories", call -> repositories(resource(call))),
                 Map.entry("GET /api/tasks/{name}/output", call -> output(named(call), call.get("item"))),
-                Map.entry("GET /api/tasks/{name}/diff",
-                        call -> swarm.on(() -> diff(named(call), call.get("step")), "memory")),
                 Map.entry("GET /api/tasks/{name}/artifacts", call -> swarm.on(() -> artifacts(named(call)), "memory")),
                 Map.entry("GET /api/tasks/{name}/conversation",
                         call -> swarm.on(() -> conversationOf(named(call), call.get("step"), call.get("attempt")),
@@ -232,17 +224,6 @@ final class TaskEndpoints {
                 .printNewest();
         var lines = printed.toString(StandardCharsets.UTF_8).lines().toList();
         return lines.stream().skip(Math.max(0, lines.size() - LAST_LINES)).toList();
-    }
-
-    private Patch diff(NamedTask named, String step) throws InterruptedException {
-        try (var changes = new TaskChanges(swarm.memory())) {
-            var read = step.isEmpty() ? changes.read(named, null) : changes.readIfAny(named, step);
-            var head = PatchHead.of(read, PATCH_BYTES);
-            return new Patch(head.text(), head.bytes(), read.paths().stream().limit(PAGE).toList(),
-                    read.paths().size());
-        } catch (IOException e) {
-            throw new SwarmException(ErrorCode.NOT_FOUND, String.valueOf(e.getMessage()), e);
-        }
     }
 
     private Object retry(Call call) throws InterruptedException {

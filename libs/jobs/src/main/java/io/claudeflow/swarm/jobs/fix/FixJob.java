@@ -110,7 +110,7 @@ public record FixJob(Submission submission, @Nullable Path folder) {
             }
             var follower = new TaskFollower(api, listener, () -> task, true);
             var last = follower.await(task.resource(), timeout, swarm.jobs(),
-                    "To get its patch when it has ended: swarm task diff " + name);
+                    "To get its patch when it has ended: swarm task diff " + name + api.selection(swarm.namespace()));
             swarm.jobs().requireNotInterrupted();
             sayEnd(follower, last, listener);
             return outcome(new FixOutcome.Ended(swarm.target(), new NamedTask(name, last.resource(), swarm.cluster()),

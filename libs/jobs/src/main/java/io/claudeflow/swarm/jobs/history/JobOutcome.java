@@ -3,6 +3,7 @@ package io.claudeflow.swarm.jobs.history;
 import io.claudeflow.swarm.client.caller.Line;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.CheckCount;
 import io.claudeflow.swarm.client.task.Duplicates;
 import io.claudeflow.swarm.client.task.Interrupted;
 import io.claudeflow.swarm.client.task.TablePart;
@@ -104,8 +105,10 @@ public record JobOutcome(String phase, String verdict, String detail, boolean in
                     + (hasDocuments(parts.getFirst()) ? " document" : " row") + (items == 1 ? "" : "s"));
         }
         count(sum(statuses, JobOutcome::failedItems), " failed", words);
-        count(sum(statuses, status -> status.items().toCheck()) + (ended ? sum(parts, JobOutcome::duplicates) : 0),
-                " to check", words);
+        long marked = sum(statuses, status -> status.items().toCheck())
+                + (ended ? sum(parts, JobOutcome::duplicates) : 0);
+        var toCheck = CheckCount.of(parts).orElse(new CheckCount(marked, marked));
+        count(toCheck.rows(), toCheck.rows() == toCheck.items() ? " to check" : " rows to check", words);
         var others = statuses.stream()
                 .flatMap(status -> status.warnings()
                         .stream()

@@ -60,7 +60,7 @@ public final class UsageReport {
         }
         return report.put("summary",
                 summary + (tokens > 0 && !usage.has("cost")
-                        ? " Some calls had no price; swarm llm use --price sets one."
+                        ? " Some calls had no price, or were stopped before the provider named their cost; swarm llm use --price sets one."
                         : ""));
     }
 }

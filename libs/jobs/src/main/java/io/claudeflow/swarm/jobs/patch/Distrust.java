@@ -10,11 +10,13 @@ import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.Proof;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.check.DroppedCode;
 import io.claudeflow.swarm.workspace.files.Changes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why a patch is applied only if a person says yes: it weakens the check, drops code, or has an objection.
@@ -45,6 +47,36 @@ public record Distrust(List<String> reasons) {
                 return withoutVerdict(ended, changes.read(task, null));
             }
         });
+    }
+
+    /**
+     * Judges the patch of a task, or that of one of its steps. A candidate that has not won may have failed its check or its review.
+     *
+     * @param apply false if the patch is only printed for a person who has chosen that step already
+     */
+    public static Distrust ofPatch(KubeApi api, NamedTask task, @Nullable String step, Changes patch, boolean apply)
+            throws IOException, InterruptedException {
+        var resource = task.resource();
+        var winner = task.winner();
+        if (resource != null && step == null && winner.isEmpty()) {
+            return withoutVerdict(resource, patch);
+        }
+        var distrust = resource == null ? NONE : of(resource);
+        if (resource == null) {
+            try (var hivemind = Services.hivemind(api, task.swarm())) {
+                var status = hivemind.get(task.path());
+                winner = status.at("/vote/winner").asText();
+                distrust = ofVerdict(status.path("proof"));
+            }
+        }
+        if (step == null || !StepKey.makesPatch(step) || step.equals(winner)) {
+            return distrust;
+        }
+        return apply
+                ? new Distrust(List.of(step + (step.startsWith(StepKey.PART)
+                        ? " is only one part of a patch, and was neither checked nor reviewed alone."
+                        : " has not won, so its patch may have failed its check or its review.")))
+                : NONE;
     }
 
     /** Reads a patch, and looks for dropped code. */

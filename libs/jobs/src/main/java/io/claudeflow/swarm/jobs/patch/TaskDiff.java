@@ -10,7 +10,6 @@ import io.claudeflow.swarm.client.task.TaskFolder;
 import io.claudeflow.swarm.jobs.repository.PullRequests;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
-import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.PatchWriter;
 import io.claudeflow.swarm.workspace.input.UserRepository;
@@ -55,7 +54,7 @@ public record TaskDiff(Caller caller, KubeApi api, NamedTask task, String name, 
             if (apply && resource != null) {
                 TaskFolder.requireSame(resource, caller.directory());
             }
-            var distrust = yes || patch.isEmpty() ? Distrust.NONE : distrust(patch, apply);
+            var distrust = yes || patch.isEmpty() ? Distrust.NONE : Distrust.ofPatch(api, task, step, patch, apply);
             if (distrust.exists() && !isOverruled(distrust, patch, out, apply)) {
                 Distrust.sayCommands(caller.listener(), caller.command() + " task diff " + Phrases.quoted(name)
                         + (step == null ? "" : " --step " + Phrases.quoted(step))
@@ -91,31 +90,6 @@ public record TaskDiff(Caller caller, KubeApi api, NamedTask task, String name, 
                     + " has changed the whole repository, and git apply would miss its files from this folder; run the command in "
                     + entered.get().top());
         }
-    }
-
-    /** A candidate that has not won may have failed its check or its review. Whoever only prints its patch has chosen it already. */
-    private Distrust distrust(Changes patch, boolean apply) throws IOException, InterruptedException {
-        var resource = task.resource();
-        var winner = task.winner();
-        if (resource != null && step == null && winner.isEmpty()) {
-            return Distrust.withoutVerdict(resource, patch);
-        }
-        var distrust = resource == null ? Distrust.NONE : Distrust.of(resource);
-        if (resource == null) {
-            try (var hivemind = Services.hivemind(api, task.swarm())) {
-                var status = hivemind.get(task.path());
-                winner = status.at("/vote/winner").asText();
-                distrust = Distrust.ofVerdict(status.path("proof"));
-            }
-        }
-        if (step == null || !StepKey.makesPatch(step) || step.equals(winner)) {
-            return distrust;
-        }
-        return apply
-                ? new Distrust(List.of(step + (step.startsWith(StepKey.PART)
-                        ? " is only one part of a patch, and was neither checked nor reviewed alone."
-                        : " has not won, so its patch may have failed its check or its review.")))
-                : Distrust.NONE;
     }
 
     private boolean isOverruled(Distrust distrust, Changes patch, OutputStream out, boolean apply) throws IOException {

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.client.caller.Caller;
+import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.Services;
+import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.TaskPaths;
 import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.client.yaml.ManifestReader;
@@ -52,6 +54,7 @@ public record RetryRequest(boolean all, List<String> items, Map<String, String> 
     /** Returns the retry that the swarm gets, and records the person's consent to a pull request. Blocks, and throws Invalid. */
     public TaskRetry prepare(KubeApi api, NamedTask task, Caller caller) {
         var retry = read(task, caller);
+        confirmCost(api, task, caller.listener());
         if (yes) {
             consentToDelivery(api, task);
         }
@@ -75,6 +78,18 @@ public record RetryRequest(boolean all, List<String> items, Map<String, String> 
                         ? ""
                         : " with the scripts, prompts and budget of " + file
                                 + "; its other fields stay as they were"));
+    }
+
+    /** A script cannot be asked, and has named the option on purpose. */
+    private void confirmCost(KubeApi api, NamedTask task, Listener listener) {
+        var resource = task.resource();
+        if (all && resource != null && listener.canAsk()) {
+            RerunCost.of(TablePart.all(api, resource))
+                    .ofAll()
+                    .ifPresent(cost -> Usage.require(
+                            listener.confirm("--all pays for every answer again, which costs " + cost + ". Go on?"),
+                            "nothing runs again; without --all, only the steps that have not completed do"));
+        }
     }
 
     private void consentToDelivery(KubeApi api, NamedTask task) {

@@ -26,9 +26,10 @@ public record UsageCost(String model, @Nullable BigDecimal amount, CostBasis bas
                 usage.path("models").valueStream().map(UsageCost::of).toList());
     }
 
-    /** Such as "about $0.25", for a cell of a table. */
+    /** Such as "about $0.25", or "at least $0.25" if some calls had no price, for a cell of a table. */
     public Optional<String> brief() {
-        return Optional.ofNullable(amount).map(known -> Costs.approximate(known, basis));
+        return Optional.ofNullable(amount).map(known -> Costs.approximate(known, basis))
+                .or(() -> pricedPart().map(UsageCost::atLeast));
     }
 
     /** Such as "about $0.25, estimated from the prices of 2026-08-21". It is empty if no call had a price. */
@@ -38,7 +39,7 @@ public record UsageCost(String model, @Nullable BigDecimal amount, CostBasis bas
 
     /** The same, with the cost of each model if there are several. */
     public Optional<String> byModel() {
-        return describe(models.size() < 2
+        return describe(models.stream().map(UsageCost::model).distinct().count() < 2
                 ? ""
                 : models.stream()
                         .map(one -> one.model.replaceAll("\\p{Cc}", " ") + ": "
@@ -50,13 +51,19 @@ public record UsageCost(String model, @Nullable BigDecimal amount, CostBasis bas
         if (amount != null) {
             return Optional.of(Costs.approximate(amount, basis) + details + Costs.estimateClause(basis));
         }
-        // Costs in different currencies cannot be added, so only those in the latest one count.
+        return pricedPart().map(part -> part.atLeast() + details + Costs.estimateClause(part.basis));
+    }
+
+    /** Costs in different currencies cannot be added, so only those in the latest one count. */
+    private Optional<UsageCost> pricedPart() {
         var priced = models.stream().filter(one -> one.amount != null).toList();
         return priced.stream()
                 .filter(one -> Objects.equals(one.basis.currency(), priced.getLast().basis.currency()))
-                .reduce(UsageCost::plus)
-                .map(part -> "at least " + Costs.amount(Objects.requireNonNull(part.amount), part.basis.currency())
-                        + details + Costs.estimateClause(part.basis));
+                .reduce(UsageCost::plus);
+    }
+
+    private String atLeast() {
+        return "at least " + Costs.amount(Objects.requireNonNull(amount), basis.currency());
     }
 
     /** Both need an amount, in the same currency. */

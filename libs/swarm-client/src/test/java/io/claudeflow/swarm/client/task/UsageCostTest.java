@@ -17,6 +17,7 @@ class UsageCostTest {
             'cost': 2, 'costBasis': {'estimatedTokens': true}                         | about 2.00, estimated from the length of texts whose tokens were not reported
             'models': [{A}, {B, 'cost': 0.2, USD}]                                    | at least $0.20 (a: no price, b: $0.20)
             'models': [{A, 'cost': 90}, {B, 'cost': 0.2, USD}]                        | at least $0.20 (a: 90.00, b: $0.20)
+            'models': [{A, 'cost': 0.42, USD}, {A}]                                   | at least $0.42
             'models': [{A}]                                                           | none
             """)
     void aCostSaysWhatIsKnownAboutIt(String fields, String expected) throws IOException {

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.workspace.files;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.zip.DeflaterOutputStream;
@@ -24,6 +25,7 @@ public final class PatchWriter {
     private final String prefix;
     private final Consumer<String> beginsFile;
     private boolean omitsBinaryContent;
+    private boolean onlyUtf8;
 
     /** @param prefix comes before all paths */
     public PatchWriter(OutputStream out, String prefix) {
@@ -40,6 +42,12 @@ public final class PatchWriter {
     /** Makes the patch one for readers. It only names a binary file, as {@code git diff} does without {@code --binary}. */
     public PatchWriter withoutBinaryContent() {
         omitsBinaryContent = true;
+        return this;
+    }
+
+    /** Writes a text in another encoding like a binary file, so that the patch survives a clipboard, which holds characters instead of bytes. */
+    public PatchWriter inUtf8() {
+        onlyUtf8 = true;
         return this;
     }
 
@@ -94,7 +102,7 @@ public final class PatchWriter {
             return;
         }
         line("index " + oldId + ".." + newId + (sameMode ? " " + mode(now) : ""));
-        if (isBinary(old) || isBinary(now)) {
+        if (isBinary(old) || isBinary(now) || onlyUtf8 && !(isUtf8(old) && isUtf8(now))) {
             binary(old, now);
         } else if (old.size() + now.size() > 0) {
             line("--- " + (before == null ? "/dev/null" : nameBeforeHunks("a/", from)));
@@ -105,6 +113,11 @@ public final class PatchWriter {
 
     static boolean isBinary(FileVersion file) throws IOException {
         return file.size() > MAX_TEXT_BYTES || new String(file.bytes(), StandardCharsets.ISO_8859_1).indexOf(0) >= 0;
+    }
+
+    private static boolean isUtf8(FileVersion file) throws IOException {
+        var bytes = file.bytes();
+        return Arrays.equals(bytes, new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
     }
 
     private void hunks(RawText old, RawText now) throws IOException {

@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TaskTableTest {
@@ -118,6 +119,19 @@ class TaskTableTest {
 
         assertEquals("over budget, 2 of 3 parts, 4,000 rows, 2 failed, 3 to check, 1 warning; $0.50; "
                 + "/data/r.csv: payer, due; no money", message(first, second));
+    }
+
+    @Test
+    void theCountAfterTheCorrectionsHoldsUntilTheTableRunsAgain() {
+        var first = part(1, "phase: Completed, items: {failed: 0, toCheck: 30}");
+        var others = List.of(part(2, "phase: Completed"), part(3, "phase: Completed"));
+        Map.of("0 0 3 2026-01-01T12:00:30Z", "6,000 rows;",
+                "7 2 3 2026-01-01T12:00:30Z", "6,000 rows, 7 rows to check;",
+                "0 0 3 2026-01-01T12:00:10Z", "6,000 rows, 30 to check;",
+                "edited", "6,000 rows, 30 to check;").forEach((note, expected) -> {
+                    first.json().withObject("/metadata/annotations").put("swarm.claudeflow.io/to-check", note);
+                    assertTrue(message(first, others.getFirst(), others.getLast()).startsWith(expected), note);
+                });
     }
 
     @Test

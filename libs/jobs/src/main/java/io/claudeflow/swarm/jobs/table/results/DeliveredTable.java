@@ -40,6 +40,7 @@ public record DeliveredTable(List<JsonNode> runs, OutputTable table, TableRules 
         if (stored) {
             Jobs.markCollected(api, task, JobLabel.EXTRACT);
         }
+        RowsToCheck.note(api, task, table);
         return new DeliveredTable(runs, table, results.sums().applied(), RowsToCheck.summary(table,
                 RowsToCheck.taskToRetry(table, runs, task.name()) + selection, file, moreToCheck));
     }

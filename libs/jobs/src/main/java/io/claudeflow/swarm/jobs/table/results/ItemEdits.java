@@ -5,12 +5,15 @@ import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.Jobs;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.jobs.corrections.Edit;
 import io.claudeflow.swarm.jobs.corrections.Tally;
+import io.claudeflow.swarm.jobs.table.layout.ResultTable;
 import io.claudeflow.swarm.jobs.table.runs.LazyMemory;
+import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,20 @@ import org.jspecify.annotations.Nullable;
 public record ItemEdits(List<EditRequest> requests, @Nullable String subtask) {
     /** Stores the edits for the person who uses the client, and returns what has changed. Blocks, and throws Invalid before anything is stored. */
     public Tally store(KubeApi api, NamedTask named, Listener listener) throws InterruptedException {
+        var stored = storeEdits(api, named, listener);
+        var resource = named.resource();
+        if (!stored.isEmpty() && resource != null && Jobs.kind(resource).isPresent()) {
+            try {
+                var results = TableParts.whole(api, named, Map.of(), null, Listener.SILENT);
+                RowsToCheck.note(api, named, ResultTable.of(results));
+            } catch (SwarmException e) {
+                listener.warn("the list of jobs does not count these corrections yet: " + e.getMessage());
+            }
+        }
+        return stored;
+    }
+
+    private Tally storeEdits(KubeApi api, NamedTask named, Listener listener) throws InterruptedException {
         var items = requests.stream().map(EditRequest::item).collect(Collectors.toSet());
         var ofParts = TablePart.of(named.resource()).isEmpty()
                 ? null

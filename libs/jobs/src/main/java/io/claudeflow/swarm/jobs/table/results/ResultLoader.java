@@ -32,9 +32,6 @@ public final class ResultLoader {
      */
     public static ItemResults corrected(NamedTask task, List<JsonNode> runs, Supplier<MemoryClient> memories,
             Consumer<String> warnings) throws InterruptedException {
-        TablePart.of(task.resource())
-                .ifPresent(part -> warnings.accept("this is only part " + part.number() + " of " + part.count()
-                        + " of the table; for all of it, run: swarm task items " + task.name() + " --output FILE"));
         var memory = new LazyMemory(memories);
         var results = uncorrected(task, runs, memory, warnings);
         var corrections = new TaskCorrections(task, results, memory, warnings);

@@ -2,6 +2,9 @@ package io.claudeflow.swarm.jobs.table.results;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.caller.Phrases;
+import io.claudeflow.swarm.client.kube.KubeApi;
+import io.claudeflow.swarm.client.task.CheckCount;
+import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.documents.source.CheckWarning;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.tables.table.OutputTable;
@@ -18,6 +21,11 @@ public final class RowsToCheck {
     private static final int NAMED_ITEMS = 5;
 
     private RowsToCheck() {}
+
+    /** Notes for the lists of jobs how many rows of this whole table are to check. Blocks. */
+    public static void note(KubeApi api, NamedTask task, OutputTable table) {
+        new CheckCount(table.count(Lookup.TO_CHECK), items(table, Lookup.TO_CHECK).size()).note(api, task);
+    }
 
     /**
      * Says how many rows are to check, and how to redo one. It says nothing about a table without sources.

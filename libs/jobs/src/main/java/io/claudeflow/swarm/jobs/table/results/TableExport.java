@@ -23,16 +23,21 @@ public record TableExport(Map<String, String> query, @Nullable String explode, @
             throws InterruptedException {
         var results = TableParts.whole(api, task, query, file, listener);
         var table = (explode == null ? results : results.exploded(new Explode(explode))).table(listener::warn);
+        var selection = api.selection(task.swarm().namespace());
         boolean moreToCheck = file != null
-                && file.write(table, WorkbookRuns.storeState(results.runs()), task.name(), listener);
-        boolean stored = file != null || recipient.take(table, task.name());
+                && file.write(table, WorkbookRuns.storeState(results.runs()), task.name() + selection, listener);
+        boolean stored = file != null || recipient.take(table, task.name() + selection);
         if (stored && query.isEmpty()) {
             Jobs.markCollected(api, task, JobLabel.EXTRACT);
         }
         // A retry would replace the file with all rows, in the form that the task was submitted with.
         var fileOfRetry = explode == null && query.isEmpty() ? file : null;
+        if (explode == null && query.isEmpty()) {
+            RowsToCheck.note(api, task, table);
+        }
         RowsToCheck
-                .summary(table, RowsToCheck.taskToRetry(table, results.runs(), task.name()), fileOfRetry, moreToCheck)
+                .summary(table, RowsToCheck.taskToRetry(table, results.runs(), task.name()) + selection, fileOfRetry,
+                        moreToCheck)
                 .forEach(listener::say);
     }
 }

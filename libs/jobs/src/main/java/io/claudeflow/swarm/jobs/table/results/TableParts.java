@@ -9,6 +9,8 @@ import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.client.task.Services;
 import io.claudeflow.swarm.client.task.TablePart;
+import io.claudeflow.swarm.client.task.TaskEnd;
+import io.claudeflow.swarm.client.task.TaskView;
 import io.claudeflow.swarm.jobs.table.file.TableFile;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +51,7 @@ public final class TableParts {
     /**
      * Returns the whole results of the table to which a task belongs, with the corrections of its submitter.
      *
-     * @param file the file that will get the table. With a file, the method throws Invalid if a part of the table is missing
+     * @param file the file that will get the table. With a file, the method throws Invalid if a part is missing from a table that was not cancelled
      */
     public static ItemResults whole(KubeApi api, NamedTask task, Map<String, String> query, @Nullable TableFile file,
             Listener listener) throws InterruptedException {
@@ -83,18 +86,60 @@ public final class TableParts {
         return table.with(table.runs);
     }
 
+    /** Returns the rows that the table of a part has now, with their corrections. The runs are in the heap, so that several threads can read them. */
+    public static ItemResults soFar(KubeApi api, NamedTask task, Consumer<String> warnings)
+            throws InterruptedException {
+        var table = new TableParts(null, new Listener() {
+            @Override
+            public void say(String message) {}
+
+            @Override
+            public void warn(String warning) {
+                warnings.accept(warning);
+            }
+        });
+        var parts = begun(api, task);
+        int count = TablePart.of(task.resource()).orElseThrow().count();
+        if (parts.size() < count) {
+            warnings.accept("only " + parts.size() + " of the table's " + count
+                    + " parts have begun, so the rows of the other parts are missing");
+        }
+        for (var part : parts) {
+            boolean hasEnded = TaskEnd.of(Objects.requireNonNull(part.resource())).isPresent();
+            table.add(api, part, TaskRuns.runs(api, part, Map.of()), hasEnded);
+        }
+        if (parts.isEmpty()) {
+            return table.form;
+        }
+        var results = table.results(api);
+        return results.with(List.copyOf(results.runs()), results.typedRows());
+    }
+
+    /** The hive-mind has no runs of a part that was never submitted to it. */
+    private static List<NamedTask> begun(KubeApi api, NamedTask task) {
+        return TablePart.all(api, Objects.requireNonNull(task.resource()))
+                .stream()
+                .filter(part -> TaskView.ofResource(part).itemCount().isPresent())
+                .map(part -> new NamedTask(part.name(), part, task.swarm()))
+                .toList();
+    }
+
+    /** A table that was cancelled will get no further parts, so its file does not have to wait for them. */
     private static List<NamedTask> tasks(KubeApi api, NamedTask task, @Nullable TableFile file, Listener listener) {
         var part = TablePart.of(task.resource()).orElseThrow();
-        var tasks = TablePart.all(api, Objects.requireNonNull(task.resource()));
+        var tasks = begun(api, task);
         if (tasks.size() < part.count()) {
             var lack = "the table of " + task.name() + " has " + part.count() + " parts, and the swarm has only "
                     + tasks.size() + " of them; to complete it, run the same swarm extract again, or: swarm task wait "
                     + task.name();
-            Usage.require(file == null || file.isStandardOutput(),
+            boolean isCancelled = TablePart.all(api, Objects.requireNonNull(task.resource()))
+                    .stream()
+                    .anyMatch(TablePart::isCancelled);
+            Usage.require(file == null || file.isStandardOutput() || isCancelled,
                     lack + ". To see the rows so far: swarm task items " + task.name() + " -o csv");
-            listener.warn(lack);
+            listener.warn(lack + api.selection(task.swarm().namespace()));
         }
-        return tasks.stream().map(one -> new NamedTask(one.name(), one, task.swarm())).toList();
+        return tasks;
     }
 
     /** Reads the runs of the next task, which has ended. */
