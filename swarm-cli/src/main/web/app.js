@@ -8,6 +8,7 @@ import { hivemindScreen } from './hivemind.js';
 import { memoryScreen } from './memory.js';
 import { overview } from './overview.js';
 import { currentPlace } from './place.js';
+import { reviewScreen } from './review.js';
 import { scalingScreen } from './scaling.js';
 import { SwarmState } from './state.js';
 import { taskScreen } from './task.js';
@@ -20,6 +21,7 @@ const SCREENS = [
   ['', { title: 'Overview', view: cluster => overview(state, cluster, !disconnected && !state.errors.size) }],
   ['tasks', { title: 'Tasks', view: (_, place) => place.name ? taskScreen(state, place) : taskList(state, place) }],
   ['submit', { title: 'New task', unlisted: true, view: (_, place) => newTask(state, place) }],
+  ['review', { title: 'Review', unlisted: true, view: (_, place) => reviewScreen(place) }],
   ['agents', { title: 'Agents', view: (_, place) => agentsScreen(state, place) }],
   ['decisions', { title: 'Decisions', view: (_, place) => place.name ? decisionScreen(place.name) : decisionList() }],
   ['memory', { title: 'Memory', view: memoryScreen }],

@@ -1,6 +1,7 @@
 // A table as a file.
 import { html, nothing } from './lib/lit-html.js';
 import { download } from './api.js';
+import { allSaved } from './saves.js';
 import { report, sentence } from './widgets.js';
 
 const FORMATS = [['xlsx', 'Excel'], ['csv', 'CSV'], ['jsonl', 'JSON Lines']];
@@ -10,6 +11,7 @@ let last = { path: '', warnings: /** @type {string[]} */ ([]) };
 
 /** @param {string} path @param {string} name @param {string} format */
 async function save(path, name, format) {
+  await allSaved(path);
   const headers = await download(`${path}/table-file?format=${format}`, `${name}.${format}`);
   last = { path, warnings: decodeURIComponent(headers.get('Swarm-Warnings') ?? '').split('\n').filter(Boolean) };
 }

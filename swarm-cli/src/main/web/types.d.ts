@@ -119,19 +119,19 @@ export interface ItemPage {
   headings: string[]; rows: ItemRow[]; page: number; pageRows: number;
   matching: number; total: number; completed: number; failed: number; warnings: string[];
   sums: string[]; totalRows: number; hasSources: boolean; toCheck: number; notChecked: number;
-  sheet: string; sheets: { name: string; toCheck: number }[]; refusal: string; editor?: Editor | null;
+  sheet: string; sheets: { name: string; toCheck: number }[]; refusal: string; marks: number;
 }
 export interface ItemRow {
-  index: number; run: Run; cells: string[]; marks: Marks[]; digest: string; confirmed: boolean; warnings: string[];
-  wholeItem?: { digest: string; confirmed: boolean } | null;
+  position: number; run: Run; cells: string[]; marks: Marks[]; digest: string; confirmed: boolean; warnings: string[];
+  wholeItemConfirmed?: boolean | null;
 }
 
-/** What can be typed into the cell that is open. */
-export interface Editor { cell: string; text: string; type: string; choices: string[]; expected: string }
-
 /** Where the values of a cell were found. Those that were not found come first. */
-export interface Marks { sources: Source[]; omitted: number; isField: boolean; corrected: boolean; proposal?: string | null }
-export interface Source { pointer: string; found: boolean; confirmed: boolean; explained: boolean; place: string; before: string; match: string; after: string }
+export interface Marks { sources: Source[]; omitted: number; corrected: boolean; value?: import('./review-types.js').Value | null }
+export interface Source {
+  pointer: string; found: boolean; confirmed: boolean; corrected: boolean; explained: boolean; place: string;
+  file: string; page: number; before: string; match: string; after: string;
+}
 
 export interface Graph { title: string; shape: 'FLOW' | 'RING' | 'MESH'; nodes: GraphNode[]; queen: string }
 export interface GraphNode { name: string; phase: string; detail: string; after: string[] }

@@ -23,6 +23,9 @@ import org.awaitility.Awaitility;
 final class Browser implements AutoCloseable {
     static final String TAB = "\uE004";
     static final String ENTER = "\uE007";
+    static final String UP = "\uE013";
+    static final String DOWN = "\uE015";
+    private static final String CONTROL = "\uE009";
     private static final Pattern STARTED = Pattern.compile("successfully on port (\\d+)");
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -92,10 +95,39 @@ final class Browser implements AutoCloseable {
 
     /** Presses each key in turn, wherever the focus is. */
     void press(String keys) {
-        var actions = keys.chars()
+        press(keys, 0);
+    }
+
+    /** @param pause the milliseconds after each key */
+    void press(String keys, int pause) {
+        act(keys.chars()
                 .mapToObj(Character::toString)
-                .flatMap(key -> Stream.of("keyDown", "keyUp").map(type -> Map.of("type", type, "value", key)))
-                .toList();
+                .flatMap(key -> Stream.<Map<String, ?>>of(key("keyDown", key), key("keyUp", key),
+                        Map.of("type", "pause", "duration", pause)))
+                .toList());
+    }
+
+    void pressWithControl(String key) {
+        act(List.of(key("keyDown", CONTROL), key("keyDown", key), key("keyUp", key), key("keyUp", CONTROL)));
+    }
+
+    /** Clicks the middle of the first element that matches, once it is there. */
+    void clickOn(String selector) {
+        post(element("css selector", selector) + "/click", Map.of());
+    }
+
+    /** Delays every request by so many milliseconds, or lets every request fail. */
+    void network(int delay, boolean offline) {
+        devTools("Network.enable", Map.of());
+        devTools("Network.emulateNetworkConditions",
+                Map.of("offline", offline, "latency", delay, "downloadThroughput", -1, "uploadThroughput", -1));
+    }
+
+    private static Map<String, ?> key(String type, String key) {
+        return Map.of("type", type, "value", key);
+    }
+
+    private void act(List<Map<String, ?>> actions) {
         post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keyboard", "actions", actions))));
     }
 

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -87,13 +86,24 @@ class ConsoleCorrectionsIT {
         browser.shows("3 files, 0 to check");
         browser.click("100");
         browser.shows("Subtotal: 100.00", "a number such as");
-        Awaitility.await().until(() -> browser.value("document.activeElement.name").asText().equals("value"));
         browser.press("<b>" + Browser.ENTER);
-        browser.shows("\"<b>\" does not fit the field total");
-        browser.value("document.activeElement.select()");
-        browser.press("110,00" + Browser.ENTER);
+        browser.shows("<b> \"<b>\" does not fit the field total");
+        // The keys follow the Enter that opens the cell without a pause, and no request is answered meanwhile.
+        browser.network(2000, false);
+        browser.press(Browser.ENTER + "1e400" + Browser.ENTER);
+        browser.shows("1e400 \"1e400\" does not fit the field total");
+        browser.press(Browser.ENTER + "110,00" + Browser.ENTER);
+        browser.click("Birkenfeld AG");
+        browser.press("Birken");
+        browser.shows("The value is corrected");
+        browser.network(0, false);
         browser.shows("3 files, 2 to check", "Use 220", "Use 330");
-        assertEquals("value corrected", browser.value("document.activeElement.className").asText());
+        assertEquals("110.00", browser.value("document.querySelector('.value.corrected').textContent").asText());
+        assertEquals("Birken", browser.value("document.activeElement.value").asText(), "the next cell keeps its text");
+        browser.click("Close");
+        browser.press(Browser.ENTER + Browser.ENTER);
+        browser.shows("The value is confirmed");
+        assertEquals("value confirmed", browser.value("document.activeElement.className").asText());
     }
 
     private static void look(Browser browser, Path pictures) throws IOException {
@@ -120,6 +130,6 @@ class ConsoleCorrectionsIT {
         browser.shows("3 files, 1 to check");
         browser.click("Confirm");
         browser.click("✓ Confirmed");
-        browser.shows("no longer confirmed", "110.00 Confirm ");
+        browser.shows("no longer confirmed", "110.00 Review Confirm ");
     }
 }

@@ -41,9 +41,9 @@ class ConsoleScreensIT {
                     "printf 'word,size\\n<b>a</b>,1\\nb,x\\n' | swarm task submit --name in-a-table --rows - --retries 0 --wait -- jq -c '{twice: (2 * (.size | tonumber))}' || true")
                     .ok();
             browser.open(link.group(1) + "/#/tasks/in-a-table");
-            browser.shows("1 of 2 rows failed", "word size twice error Confirmation <b>a</b> 1 2 Confirm b x");
+            browser.shows("1 of 2 rows failed", "word size twice error Confirmation <b>a</b> 1 2 Review Confirm b x");
             browser.type("input[type=search]", "<B>");
-            browser.shows("<b>a</b> 1 2 Confirm Click a value");
+            browser.shows("<b>a</b> 1 2 Review Confirm Click a value");
             browser.click("Excel");
             browser.shows("The table is downloaded");
             assertEquals(List.of(), browser.errors());

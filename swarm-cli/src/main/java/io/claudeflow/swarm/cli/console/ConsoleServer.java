@@ -88,7 +88,8 @@ final class ConsoleServer {
                 .handler(routing -> new ChangeStream(swarm, routing.response()).start());
         Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm, tables).all(), new SwarmEndpoints(swarm).all(),
                 new ModelEndpoints(own).all(), savedTables.all(), documents.all(),
-                new PatchEndpoints(swarm).all(), new JobEndpoints(swarm, tables).all())
+                new PatchEndpoints(swarm).all(), new JobEndpoints(swarm, tables).all(),
+                new ReviewEndpoints(swarm, tables).all())
                 .forEach(endpoints -> endpoints.forEach(
                         (name, endpoint) -> Routes.add(router, name)
                                 .handler(signedIn)

@@ -1,12 +1,10 @@
 package io.claudeflow.swarm.cli.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.client.caller.Line;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.http.PercentEncoding;
 import io.claudeflow.swarm.client.task.Jobs;
-import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -17,7 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Map;
 
-/** The table of a task's items, page by page and as a file, and its corrections. */
+/** The table of a task's items, page by page and as a file. */
 final class TableEndpoints {
     private static final int MAX_WARNINGS = 10;
 
@@ -31,25 +29,7 @@ final class TableEndpoints {
 
     Map<String, Call.Endpoint> all() {
         return Map.of("GET " + LoadedTables.PATH + "/table", call -> TablePage.of(tables.load(call), call),
-                "GET " + LoadedTables.PATH + "/table-file", this::file,
-                "GET " + LoadedTables.PATH + "/corrections",
-                call -> Map.of("version", tables.versionOfCorrections(call)),
-                "POST " + LoadedTables.PATH + "/corrections", this::correct);
-    }
-
-    private Object correct(Call call) throws InterruptedException {
-        var loaded = tables.load(call);
-        var edits = TableSheet.of(loaded.results(), loaded.table(), call.body().path("sheet").asText())
-                .edits(call.body());
-        var warnings = new ArrayList<String>();
-        // Storing may add to the runs, which other requests are reading.
-        var results = loaded.results();
-        var own = results.with(results.runs().stream().<JsonNode>map(JsonNode::deepCopy).toList(), results.typedRows());
-        var _ = swarm.on(
-                () -> TaskCorrections.store(loaded.task(), own, edits, swarm.memory(), swarm.api().person(),
-                        warnings::add),
-                "memory");
-        return Map.of("warning", String.join("; ", warnings));
+                "GET " + LoadedTables.PATH + "/table-file", this::file);
     }
 
     /** The file has the rows that exist now. What it lacks is in the header {@code Swarm-Warnings}, percent-encoded, with one warning on each line. */

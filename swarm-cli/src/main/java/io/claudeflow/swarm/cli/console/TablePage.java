@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.tables.table.OutputTable;
 import io.claudeflow.swarm.tables.table.OutputTable.Lookup;
-import io.claudeflow.swarm.tables.table.ValueSource;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -20,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param sums the lines that say which sums were checked
  * @param sheet the name of the one that the rows are from
  * @param refusal why this person cannot correct the table; empty: they can
- * @param editor for the cell that is open; null: there is none, or it cannot be corrected
+ * @param marks how many values and whole items are to check, in all sheets
  */
 record TablePage(List<String> headings, List<Row> rows, int page, int pageRows, int matching, int total, long completed,
         long failed, int totalRows, boolean hasSources, long toCheck, long notChecked, List<String> warnings,
-        List<String> sums, String sheet, List<Sheet> sheets, String refusal, @Nullable Editor editor) {
+        List<String> sums, String sheet, List<Sheet> sheets, String refusal, int marks) {
     private static final int PAGE_ROWS = 50;
     private static final int MAX_CELL_CHARS = 300;
     private static final int MAX_CELL_SOURCES = 50;
@@ -32,33 +31,21 @@ record TablePage(List<String> headings, List<Row> rows, int page, int pageRows, 
     record Sheet(String name, long toCheck) {}
 
     /**
-     * @param index its position in the whole sheet, from 0
+     * @param position that of its item among the runs, from 0
      * @param run as the hive-mind lists it, without its sources
      * @param marks one for each cell
      * @param warnings those of the item, if this is its first row on the page
-     * @param wholeItem null: this row has no button that confirms its whole item
+     * @param digest that of the item's answer
+     * @param wholeItemConfirmed null: this row has no button that confirms its whole item
      */
-    record Row(int index, JsonNode run, List<String> cells, List<Marks> marks, String digest, boolean confirmed,
-            List<String> warnings, TableSheet.@Nullable WholeItem wholeItem) {}
+    record Row(int position, JsonNode run, List<String> cells, List<Marks> marks, String digest, boolean confirmed,
+            List<String> warnings, @Nullable Boolean wholeItemConfirmed) {}
 
     /**
      * @param omitted how many further values of the cell were looked up
-     * @param isField whether it is a field of an answer
+     * @param value null: the cell is no field of an answer
      */
-    record Marks(List<Source> sources, int omitted, boolean isField, boolean corrected, @Nullable String proposal) {}
-
-    /** @param explained whether {@code place} says more than whether the value was found */
-    record Source(String pointer, boolean found, boolean confirmed, boolean explained, String place, String before,
-            String match, String after) {
-        static Source of(ValueSource source) {
-            return new Source(source.pointer(), source.found(), source.confirmed(),
-                    source.confirmed() || source.facts().hasNonNull("doubt"), source.place(), source.text("before"),
-                    source.text("match"), source.text("after"));
-        }
-    }
-
-    /** @param text the whole text of the cell, of which a row may have only the beginning */
-    record Editor(String cell, String text, String type, List<String> choices, String expected) {}
+    record Marks(List<ItemAnswer.Source> sources, int omitted, boolean corrected, ItemAnswer.@Nullable Value value) {}
 
     static TablePage of(LoadedTables.Loaded loaded, Call call) {
         var runs = loaded.results().runs();
@@ -69,10 +56,13 @@ record TablePage(List<String> headings, List<Row> rows, int page, int pageRows, 
                 Math.max(0, matching.size() - 1) / PAGE_ROWS);
         var sheets = loaded.table().sheets();
         boolean isSpread = sheets.size() > 1 || table.rows().size() > runs.size();
-        var seen = new HashSet<Integer>();
+        var answers = new HashMap<Integer, ItemAnswer>();
         var shown = new ArrayList<Row>();
         for (int at : matching.subList(page * PAGE_ROWS, Math.min(matching.size(), (page + 1) * PAGE_ROWS))) {
-            shown.add(row(sheet, at, seen.add(table.origin(at).run()), isSpread));
+            int run = table.origin(at).run();
+            boolean isFirst = !answers.containsKey(run);
+            shown.add(row(sheet, at, answers.computeIfAbsent(run, _ -> ItemAnswer.of(loaded.results(), run)), isFirst,
+                    isSpread));
         }
         return new TablePage(sheet.headings(), shown, page, PAGE_ROWS, matching.size(), runs.size(),
                 runs.stream().filter(run -> hasPhase(run, "Completed")).count(),
@@ -80,7 +70,7 @@ record TablePage(List<String> headings, List<Row> rows, int page, int pageRows, 
                 loaded.table().count(Lookup.NONE) < loaded.table().rows().size(), table.count(Lookup.TO_CHECK),
                 table.count(Lookup.NOT_CHECKED), loaded.warnings(), loaded.results().sums().summary(), sheet.name(),
                 sheets.stream().map(TablePage::summary).toList(), loaded.refusal(),
-                loaded.refusal().isEmpty() ? editor(sheet, call.get("cell")) : null);
+                ReviewMark.all(loaded.results(), loaded.table()).size());
     }
 
     private static Sheet summary(OutputTable.Tab tab) {
@@ -104,36 +94,22 @@ record TablePage(List<String> headings, List<Row> rows, int page, int pageRows, 
                 .toList();
     }
 
-    private static Row row(TableSheet sheet, int index, boolean isFirst, boolean isSpread) {
+    private static Row row(TableSheet sheet, int index, ItemAnswer answer, boolean isFirst, boolean isSpread) {
         var brief = JsonNodeFactory.instance.objectNode();
-        sheet.run(index).forEachEntry(brief::set);
+        answer.run().forEachEntry(brief::set);
         brief.remove(List.of("sources", "modelResult", "warnings"));
         var cells = sheet.cells(index);
         var marks = IntStream.range(0, cells.size()).mapToObj(column -> {
             var sources = cells.get(column).sources();
-            var shown = sources.stream().limit(MAX_CELL_SOURCES).map(Source::of).toList();
-            return new Marks(shown, sources.size() - shown.size(), sheet.pointer(index, column).isPresent(),
+            var shown = sources.stream().limit(MAX_CELL_SOURCES).map(ItemAnswer.Source::of).toList();
+            return new Marks(shown, sources.size() - shown.size(),
                     sources.stream().anyMatch(source -> source.facts().has("was")),
-                    sheet.proposal(index, column).map(value -> shortened(value.asText())).orElse(null));
+                    sheet.pointer(index, column).map(answer::value).orElse(null));
         }).toList();
-        return new Row(index, brief, cells.stream().map(cell -> shortened(cell.text())).toList(), marks,
-                sheet.digest(index), sheet.isConfirmed(index),
-                isFirst ? sheet.run(index).path("warnings").valueStream().map(JsonNode::asText).toList() : List.of(),
-                isFirst && isSpread ? sheet.wholeItem(index).orElse(null) : null);
-    }
-
-    /** @param cell its row and its column, with a dot between them */
-    private static @Nullable Editor editor(TableSheet sheet, String cell) {
-        if (!cell.matches("[0-9]{1,9}\\.[0-9]{1,9}")) {
-            return null;
-        }
-        int row = Integer.parseInt(cell.substring(0, cell.indexOf('.')));
-        int column = Integer.parseInt(cell.substring(cell.indexOf('.') + 1));
-        if (!sheet.has(row, column) || sheet.pointer(row, column).isEmpty()) {
-            return null;
-        }
-        var input = sheet.input(row, column);
-        return new Editor(cell, sheet.cells(row).get(column).text(), input.type(), input.choices(), input.expected());
+        return new Row(sheet.table().origin(index).run(), brief, cells.stream().map(cell -> shortened(cell.text())).toList(), marks,
+                answer.digest(), sheet.isConfirmed(index),
+                isFirst ? answer.run().path("warnings").valueStream().map(JsonNode::asText).toList() : List.of(),
+                isFirst && isSpread ? answer.isWholeItemConfirmed().orElse(null) : null);
     }
 
     private static boolean hasPhase(JsonNode run, String phase) {

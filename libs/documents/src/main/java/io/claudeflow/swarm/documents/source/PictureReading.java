@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class PictureReading {
     private static final String SEEMS = "the picture seems to say ";
     private static final String OR = " or ";
-    private static final Pattern QUOTE = Pattern.compile(SEEMS + "(?:\"(.+)\"|([^;]+))");
+    /** A table may append a further reason to the doubt. */
+    private static final Pattern QUOTE = Pattern.compile(SEEMS + "(?:\"(.+?)\"|(.+?))(?:, and |;|$)");
     /** Bounds the time for an answer with many values that are not found. */
     private static final int MAX_COMPARISONS = 200_000;
     private static final int MAX_WORDS_OF_TEXT = 24;

@@ -20,8 +20,12 @@ public final class TypedText {
 
     private TypedText() {}
 
-    /** Returns the number as JSON. The sign of a currency is ignored. */
+    /** Returns the number as JSON. The sign of a currency is ignored. A number that is too large for a spreadsheet is none. */
     public static Optional<String> number(String typed) {
+        return numberOfAnySize(typed).filter(number -> Double.isFinite(Double.parseDouble(number)));
+    }
+
+    private static Optional<String> numberOfAnySize(String typed) {
         var text = typed.replaceAll("\\p{Zs}", " ").replace('−', '-').replaceFirst("\\p{Sc}", "").strip();
         if (JSON_NUMBER.matcher(text).matches()) {
             return Optional.of(text);

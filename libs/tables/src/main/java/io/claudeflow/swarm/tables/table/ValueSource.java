@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param pointer the JSON pointer of the value in the answer
  * @param facts as the hive-mind lists them. A person's correction adds {@code confirmed}, and the model's value as {@code was}. If a similar document
- *        suggests another value, that is the {@code proposal}
+ *        suggests another value, that is the {@code proposal}. The amount that a broken rule gives for the value is {@code computed}
  */
 public record ValueSource(String pointer, JsonNode facts) {
     private static final Pattern BLANKS = Pattern.compile("\\s+");

@@ -141,9 +141,13 @@ public record SumMarks(TableRules kept, TableRules applied, boolean hasNumbers,
     /** A value of a person keeps its colour, so the mark goes to another value of the rule, or else to the whole item. */
     private static void mark(ObjectNode sources, Breach breach) {
         var values = sources.withObjectProperty("values");
-        unconfirmed(breach, values).ifPresentOrElse(
-                pointer -> RunMarks.addDoubt(values.withObjectProperty(pointer), breach.reason()),
-                () -> sources.withArrayProperty("doubts").add(breach.reason()));
+        unconfirmed(breach, values).ifPresentOrElse(pointer -> {
+            var facts = values.withObjectProperty(pointer);
+            RunMarks.addDoubt(facts, breach.reason());
+            if (breach.computed().containsKey(pointer)) {
+                facts.put("computed", breach.computed().get(pointer));
+            }
+        }, () -> sources.withArrayProperty("doubts").add(breach.reason()));
     }
 
     /** Returns the lines that say which sums were checked. */

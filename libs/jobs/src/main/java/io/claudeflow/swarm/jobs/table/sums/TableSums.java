@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,8 +33,9 @@ public final class TableSums {
      *
      * @param pointers the JSON pointers of the rule's values outside of sums, beginning with its result
      * @param reason names the rule and both amounts
+     * @param computed the amount that the rule gives, by the JSON pointer of its result; empty if the result is no single value
      */
-    public record Breach(List<String> pointers, String reason) {}
+    public record Breach(List<String> pointers, String reason, Map<String, String> computed) {}
 
     /** @param schemas the schemas of the answers, as far as they are known */
     public TableSums(Collection<JsonNode> schemas) {
@@ -191,6 +193,10 @@ public final class TableSums {
         return new Breach(pointers,
                 "the rule " + check.rule().text() + " gives " + outcome.computed().text(whole) + ", but "
                         + check.result().map(Field::name).orElse("its right side") + " is "
-                        + outcome.given().text(whole));
+                        + outcome.given().text(whole),
+                check.result()
+                        .flatMap(field -> outcome.figures().pointer(field.name()))
+                        .map(pointer -> Map.of(pointer, outcome.computed().text(whole)))
+                        .orElse(Map.of()));
     }
 }
