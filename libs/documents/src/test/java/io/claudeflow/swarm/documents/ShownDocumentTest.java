@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.claudeflow.swarm.documents.layout.PageLayout;
+import io.claudeflow.swarm.documents.layout.Word;
 import io.claudeflow.swarm.documents.page.Box;
 import io.claudeflow.swarm.documents.page.Page;
 import io.claudeflow.swarm.documents.page.RecognizedText;
@@ -25,12 +27,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ShownDocumentTest {
@@ -78,6 +82,31 @@ class ShownDocumentTest {
         assertEquals(Optional.empty(), document.page(1).boxOf(place(1, "", ""), ""));
     }
 
+    @Test
+    void theCharactersOfHebrewTextKeepTheirPlaces() {
+        var seen = "13.40םוכס";
+        var layout = PageLayout.of(IntStream.range(0, seen.length())
+                .mapToObj(at -> new Word(seen.substring(at, at + 1), at * 5, at * 5 + 5, 20, 10, false))
+                .toList(), List.of(), List.of());
+
+        assertEquals("סכום13.40", layout.text());
+        assertEquals(List.of(40, 35, 30, 25, 0, 5, 10, 15, 20),
+                layout.characters().map(character -> (int) character.left()).toList());
+    }
+
+    @Test
+    void aLargePhotoIsScaledDown() throws IOException {
+        var large = new BufferedImage(3200, 2400, BufferedImage.TYPE_3BYTE_BGR);
+        var canvas = large.createGraphics();
+        var _ = canvas.drawImage(photo(), 0, 0, 3200, 2400, null);
+        canvas.dispose();
+        var document = open("a.bmp", encoded("bmp", large));
+
+        var picture = picture(document, document.page(1).with(recognition(90)));
+        assertEquals(List.of(2121, 2828), List.of(picture.getWidth(), picture.getHeight()));
+        assertSurroundsRed(new Box(0.5, 0.2, 0.25, 0.1).turned(90), picture);
+    }
+
     private static Place place(int line, String before, String after) {
         return new Place("", 2, line, "", before, "5.00", after);
     }
@@ -104,17 +133,18 @@ class ShownDocumentTest {
         assertSurroundsRed(page.boxOf(new Place("", 0, 2, "", "TOTAL  ", "13.40", ""), "").orElseThrow(), picture);
     }
 
-    @Test
-    void aPhotoIsTurnedAsItsTagSaysAndLosesItsTags() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"1, 0.5, 0", "2, 0.25, 0", "3, 0.5, 180", "6, 0.5, 90", "8, 0.5, 270"})
+    void aPhotoIsTurnedAsItsTagSaysAndLosesItsTags(int orientation, double left, int degrees) throws IOException {
         var plain = encoded("jpeg", photo());
         var tagged = new ByteArrayOutputStream();
         tagged.write(plain, 0, 2);
         tagged.write(HexFormat.of()
-                .parseHex("ffe100224578696600004d4d002a00000008000101120003000000010006000000000000"));
+                .parseHex("ffe100224578696600004d4d002a0000000800010112000300000001%04x000000000000".formatted(orientation)));
         tagged.write(plain, 2, plain.length - 2);
         var document = open("a.jpg", tagged.toByteArray());
 
-        assertSurroundsRed(new Box(0.5, 0.2, 0.25, 0.1).turned(90), picture(document, document.page(1)));
+        assertSurroundsRed(new Box(left, 0.2, 0.25, 0.1).turned(degrees), picture(document, document.page(1)));
         assertEquals(-1, new String(document.picture(document.page(1)), StandardCharsets.ISO_8859_1).indexOf("Exif"));
     }
 

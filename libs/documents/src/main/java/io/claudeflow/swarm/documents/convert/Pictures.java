@@ -14,6 +14,8 @@ import io.claudeflow.swarm.documents.convert.pdf.PagePictures;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.awt.Color;
 import java.awt.Dimension;
+import java.awt.RenderingHints;
+import java.awt.geom.AffineTransform;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,8 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.DoubleToIntFunction;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
@@ -50,6 +54,9 @@ final class Pictures {
     /** An attached picture with a shorter side, or with fewer pixels, is taken for a logo or a banner. */
     private static final int MIN_SIDE = 200;
     private static final int MIN_PIXELS = 100_000;
+    /** How far a picture has to be turned clockwise, for the orientations that do not mirror it. */
+    private static final Map<Orientation, Integer> TURNS = Map.of(Orientation.TOP_LEFT, 0, Orientation.RIGHT_TOP, 90,
+            Orientation.BOTTOM_RIGHT, 180, Orientation.LEFT_BOTTOM, 270);
 
     private interface Reading<T> {
         T from(ImageReader reader) throws IOException;
@@ -82,14 +89,36 @@ final class Pictures {
         }
     }
 
-    /** Returns a page as JPEG with at most so many pixels, turned clockwise by so many degrees beyond what its tags say. The index counts from 0. */
+    /**
+     * Returns a page as JPEG with about so many pixels, turned clockwise by so many degrees beyond what its tags say. The index counts from 0. A person
+     * waits for it, so a large picture is decoded with only every second or third pixel, and is turned and scaled in one pass.
+     */
     static byte[] draw(Path file, int index, double pixels, int turn) throws IOException {
-        var picture = read(file, reader -> decode(reader, index, tags(file), _ -> {}));
-        return PagePictures.jpeg(Thumbnails.of(picture)
-                .scale(scale(picture, pixels))
-                .rotate(turn)
-                .imageType(BufferedImage.TYPE_3BYTE_BGR)
-                .asBufferedImage());
+        var tags = tags(file);
+        var stored = read(file, reader -> decodeAsStored(reader, index, tags,
+                all -> Math.max(1, (int) Math.sqrt(all / pixels)), _ -> {}));
+        var tagged = TURNS.get(orientation(tags).orElse(Orientation.TOP_LEFT));
+        var picture = tagged == null ? upright(stored, tags) : stored;
+        return PagePictures.jpeg(turned(picture, turn + (tagged == null ? 0 : tagged), scale(picture, 2 * pixels)));
+    }
+
+    private static BufferedImage turned(BufferedImage picture, int degrees, double scale) {
+        var transform = AffineTransform.getQuadrantRotateInstance(degrees / 90);
+        transform.scale(scale, scale);
+        if (transform.isIdentity()) {
+            return picture;
+        }
+        var bounds = transform.createTransformedShape(picture.getRaster().getBounds()).getBounds2D();
+        var result = new BufferedImage(Math.max(1, (int) bounds.getWidth()), Math.max(1, (int) bounds.getHeight()),
+                BufferedImage.TYPE_3BYTE_BGR);
+        var canvas = result.createGraphics();
+        if (scale < 1) {
+            canvas.setRenderingHint(RenderingHints.KEY_INTERPOLATION, RenderingHints.VALUE_INTERPOLATION_BILINEAR);
+        }
+        canvas.translate(-bounds.getX(), -bounds.getY());
+        var _ = canvas.drawImage(picture, transform, null);
+        canvas.dispose();
+        return result;
     }
 
     private static Dimension size(Path file) throws IOException {
@@ -192,17 +221,26 @@ final class Pictures {
         }
     }
 
-    /** Transparent areas become white. */
     private static BufferedImage decode(ImageReader reader, int page, Metadata tags, Consumer<String> warnings)
             throws IOException {
+        return upright(decodeAsStored(reader, page, tags, all -> (int) Math.ceil(Math.sqrt(all / MAX_DECODED_PIXELS)),
+                warnings), tags);
+    }
+
+    /**
+     * Transparent areas become white.
+     *
+     * @param stepOfPixels gives the distance between the decoded pixels, from the number of all pixels
+     */
+    private static BufferedImage decodeAsStored(ImageReader reader, int page, Metadata tags,
+            DoubleToIntFunction stepOfPixels, Consumer<String> warnings) throws IOException {
         reader.addIIOReadWarningListener((_, problem) -> {
             if (problem.matches("(?is).*(truncated|premature end).*")) {
                 warnings.accept(Gaps.certain("the picture is damaged, and a part of it is missing"));
             }
         });
         int stretch = isTiff(reader) && hasTallPixels(tags) ? 2 : 1;
-        int step = (int) Math.ceil(
-                Math.sqrt((double) reader.getWidth(page) * reader.getHeight(page) * stretch / MAX_DECODED_PIXELS));
+        int step = stepOfPixels.applyAsInt((double) reader.getWidth(page) * reader.getHeight(page) * stretch);
         var parameters = reader.getDefaultReadParam();
         parameters.setSourceSubsampling(step, step, 0, 0);
         var decoded = reader.read(page, parameters);
@@ -210,7 +248,7 @@ final class Pictures {
         var canvas = opaque.createGraphics();
         var _ = canvas.drawImage(decoded, 0, 0, opaque.getWidth(), opaque.getHeight(), Color.WHITE, null);
         canvas.dispose();
-        return upright(opaque, tags);
+        return opaque;
     }
 
     /** A fax in standard resolution has 204 dots per inch across, and 98 down. */

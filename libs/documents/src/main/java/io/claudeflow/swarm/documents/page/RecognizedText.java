@@ -20,6 +20,8 @@ public record RecognizedText(int width, int height, int rotation, List<Piece> pi
     private static final double IDEOGRAPH_WIDTH = 1.8;
     /** The place of a character within its piece is estimated, so its box is longer on both sides by this share of a character. */
     private static final double SLACK = 0.5;
+    /** The box of a piece is longer than its text at both ends, by about this share of its height. */
+    private static final double MARGIN = 0.15;
 
     /**
      * Words that stand close together in one line.
@@ -54,15 +56,22 @@ public record RecognizedText(int width, int height, int rotation, List<Piece> pi
 
     /** The recognition gives no places within a piece, so the characters share its length by their usual widths. */
     private void addCharacters(Piece piece, List<Box> boxes) {
-        double length = piece.text().chars().mapToDouble(RecognizedText::usualWidth).sum();
-        double start = 0;
+        var corners = piece.box();
+        double marginShare = Math.min(MARGIN,
+                MARGIN * distance(corners.get(0), corners.get(3)) / distance(corners.get(0), corners.get(1)));
+        double length = piece.text().chars().mapToDouble(RecognizedText::usualWidth).sum() / (1 - 2 * marginShare);
+        double start = marginShare * length;
         for (char character : piece.text().toCharArray()) {
             double end = start + usualWidth(character);
             if (PageText.isVisible(character)) {
-                boxes.add(part(piece.box(), Math.max(0, (start - SLACK) / length), Math.min(1, (end + SLACK) / length)));
+                boxes.add(part(corners, Math.max(0, (start - SLACK) / length), Math.min(1, (end + SLACK) / length)));
             }
             start = end;
         }
+    }
+
+    private static double distance(Point one, Point other) {
+        return Math.max(1, Math.hypot(one.x() - other.x(), one.y() - other.y()));
     }
 
     private static double usualWidth(int character) {
