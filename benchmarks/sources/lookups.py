@@ -11,20 +11,24 @@ from typing import Any
 from xml.etree import ElementTree
 
 HERE = Path(__file__).resolve().parent
-LOOK_UP = HERE.parent / "src/main/java/io/claudeflow/swarm/benchmarks/documents/LookUp.java"
+PROGRAMS = HERE.parent / "src/main/java/io/claudeflow/swarm/benchmarks/documents"
 
 
 def look_up(requests: list[dict[str, Any]]) -> list[Any]:
     """Returns what LookUp.java prints for each request. The folder $TEXTS keeps the text of each PDF from one run to the next."""
+    with tempfile.TemporaryDirectory() as folder:
+        return run_java("LookUp.java", Path(os.environ.get("TEXTS", folder)), requests)
+
+
+def run_java(program: str, kept: Path, requests: list[dict[str, Any]]) -> list[Any]:
+    """Returns what the program prints for each request. Its argument is the folder `kept`."""
     jars = os.pathsep.join(map(str, sorted((HERE.parents[1] / "swarm-cli/target/quick/lib").glob("*.jar"))))
     if not jars:
         sys.exit("nothing is built; run ./swarm version first")
     java = Path(os.environ["JAVA_25"], "bin/java") if "JAVA_25" in os.environ else "java"
-    with tempfile.TemporaryDirectory() as folder:
-        texts = Path(os.environ.get("TEXTS", folder))
-        texts.mkdir(parents=True, exist_ok=True)
-        printed = subprocess.check_output([java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", jars, LOOK_UP, texts], text=True,
-                                          input="\n".join(json.dumps(request, default=str) for request in requests))
+    kept.mkdir(parents=True, exist_ok=True)
+    printed = subprocess.check_output([java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", jars, PROGRAMS / program, kept],
+                                      text=True, input="\n".join(json.dumps(request, default=str) for request in requests))
     return [json.loads(line) for line in printed.split("\n") if line]
 
 
