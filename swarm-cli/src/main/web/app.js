@@ -5,10 +5,13 @@ import { SignedOut, follow, forgetWanted, messageOf, pause, signIn, signals } fr
 import { agentsScreen } from './agents.js';
 import { decisionList, decisionScreen } from './decisions.js';
 import { hivemindScreen } from './hivemind.js';
+import { homeScreen } from './home.js';
 import { memoryScreen } from './memory.js';
+import { modelsScreen } from './models.js';
 import { overview } from './overview.js';
 import { currentPlace } from './place.js';
 import { reviewScreen } from './review.js';
+import { savedTableScreen } from './saved-table.js';
 import { scalingScreen } from './scaling.js';
 import { SwarmState } from './state.js';
 import { taskScreen } from './task.js';
@@ -16,12 +19,21 @@ import { newTask, taskList } from './tasks.js';
 import { usageScreen } from './usage.js';
 import { badge, notice, sentence, verdict } from './widgets.js';
 
-/** @type {[string, {title: string, unlisted?: boolean, view: (cluster: Cluster, place: Place) => unknown}][]} */
+const SECTIONS = [['', 'Jobs'], ['models', 'Models'], ['overview', 'Swarm']];
+
+/** These screens are also shown while the swarm is away. @type {[string, {title: string, view: (place: Place) => unknown}][]} */
+const JOB_SCREENS = [
+  ['', { title: 'Jobs', view: () => homeScreen(state) }],
+  ['tables', { title: 'Table', view: place => place.name ? savedTableScreen(place) : homeScreen(state) }],
+  ['review', { title: 'Review', view: reviewScreen }],
+  ['models', { title: 'Models', view: modelsScreen }],
+];
+
+/** The screens of the section Swarm. @type {[string, {title: string, unlisted?: boolean, view: (cluster: Cluster, place: Place) => unknown}][]} */
 const SCREENS = [
-  ['', { title: 'Overview', view: cluster => overview(state, cluster, !disconnected && !state.errors.size) }],
+  ['overview', { title: 'Overview', view: cluster => overview(state, cluster, !disconnected && !state.errors.size) }],
   ['tasks', { title: 'Tasks', view: (_, place) => place.name ? taskScreen(state, place) : taskList(state, place) }],
   ['submit', { title: 'New task', unlisted: true, view: (_, place) => newTask(state, place) }],
-  ['review', { title: 'Review', unlisted: true, view: (_, place) => reviewScreen(place) }],
   ['agents', { title: 'Agents', view: (_, place) => agentsScreen(state, place) }],
   ['decisions', { title: 'Decisions', view: (_, place) => place.name ? decisionScreen(place.name) : decisionList() }],
   ['memory', { title: 'Memory', view: memoryScreen }],
@@ -33,29 +45,40 @@ const SCREENS = [
 let state = new SwarmState();
 /** Why the page gets no changes; empty if it does. */
 let disconnected = '';
+/** Whether the console has accepted this browser. */
+let signedIn = false;
 let scheduled = false;
 let nextDrawing = 0;
 
 function page() {
   const place = currentPlace();
+  const ofJobs = JOB_SCREENS.find(([name]) => name === place.screen)?.[1];
   const screen = SCREENS.find(([name]) => name === place.screen)?.[1];
   const { cluster } = state;
   const [error] = disconnected ? [disconnected] : state.errors.values();
-  document.title = [place.name, screen?.title, cluster?.name ?? 'Swarm console'].filter(Boolean).join(' · ');
+  const title = (ofJobs ?? screen)?.title;
+  const section = !ofJobs ? 'overview' : place.screen === 'models' ? 'models' : '';
+  document.title = [ofJobs ? '' : place.name, title, !ofJobs && cluster?.name || 'Swarm console'].filter(Boolean).join(' · ');
   return html`
     <header>
-      <a class="brand" href="#/"><img src="icon.svg" alt="" width="24" height="24">${cluster?.name ?? 'Swarm'}</a>
-      <nav aria-label="Screens">${SCREENS.filter(([, { unlisted }]) => !unlisted).map(([name, { title }]) => html`
-        <a href="#/${name}" aria-current=${name === place.screen ? 'page' : 'false'}>${title}</a>`)}</nav>
-      ${cluster ? html`<span class="muted">${cluster.namespace}</span>${badge(error ? 'Disconnected' : cluster.status.phase ?? 'Pending')}` : nothing}
+      <a class="brand" href="#/"><img src="icon.svg" alt="" width="24" height="24">${!ofJobs && cluster?.name || 'Swarm'}</a>
+      <nav aria-label="Sections">${SECTIONS.map(([name, label]) => link(name, label, section))}</nav>
+      ${cluster && !ofJobs ? html`<span class="muted">${cluster.namespace}</span>${badge(error ? 'Disconnected' : cluster.status.phase ?? 'Pending')}` : nothing}
+      ${ofJobs ? nothing : html`<nav class="screens" aria-label="Screens">
+        ${SCREENS.filter(([, { unlisted }]) => !unlisted).map(([name, { title }]) => link(name, title, place.screen))}</nav>`}
     </header>
     <main tabindex="-1">
-      <h1 class="unseen">${screen?.title}</h1>
-      <div role="alert">${error ? verdict('warn', sentence(error), cluster ? html`<p>What you see may be out of date.</p>` : nothing) : nothing}</div>
-      ${!cluster ? nothing : screen ? screen.view(cluster, place) : verdict('plain', 'There is no such screen.')}
+      <h1 class="unseen">${title}</h1>
+      <div role="alert">${!error ? nothing : ofJobs && !disconnected
+        ? verdict('busy', 'The swarm is not ready yet.', html`<p>Nothing is lost, and this page goes on by itself. <a href="#/overview">Show the details</a></p>`)
+        : verdict('warn', sentence(error), cluster ? html`<p>What you see may be out of date.</p>` : nothing)}</div>
+      ${ofJobs ? signedIn ? ofJobs.view(place) : nothing : !cluster ? nothing : screen ? screen.view(cluster, place) : verdict('plain', 'There is no such screen.')}
     </main>
-    <div role="status">${notice.until > Date.now() ? html`<p class="notice ${notice.failed ? 'bad' : 'good'}">${notice.text}</p>` : nothing}</div>`;
+    <div role="status">${notice.text && notice.until > Date.now() ? html`<p class="notice ${notice.failed ? 'bad' : 'good'}">${notice.text}</p>` : nothing}</div>`;
 }
+
+/** @param {string} name @param {string} label @param {string} current */
+const link = (name, label, current) => html`<a href="#/${name}" aria-current=${name === current ? 'page' : 'false'}>${label}</a>`;
 
 /** Drawing takes at most a third of the time, so that the page stays usable while a large swarm is busy. */
 function draw() {
@@ -74,6 +97,7 @@ function draw() {
 async function connect() {
   const next = new SwarmState();
   await follow(changes => {
+    signedIn = true;
     changes.forEach(change => next.apply(change));
     if (next.cluster || next.errors.size) [state, disconnected] = [next, ''];
     signals.dispatchEvent(new Event('change'));
@@ -90,9 +114,10 @@ async function run() {
   for (;;) {
     const error = await connect().catch(error => error);
     disconnected = error instanceof SignedOut ? error.message : 'The connection to swarm console is lost. Trying again.';
+    if (error instanceof SignedOut) signedIn = false;
     draw();
-    if (error instanceof SignedOut) return;
-    await pause(1000);
+    // Another tab may sign in with the link of a restarted console, and its token serves this tab too.
+    await (error instanceof SignedOut ? new Promise(resolve => addEventListener('storage', resolve, { once: true })) : pause(1000));
   }
 }
 

@@ -21,7 +21,7 @@ export interface TaskRow {
 
 /** What `swarm fix` or `swarm extract` was asked, and how it has ended. `table` is the id of a table of several tasks. */
 export interface Job {
-  place: string; work: string; cost: string; table: string; isTable: boolean;
+  place: string; work: string; cost: string; table: string; isTable: boolean; ofDocuments: boolean;
   outcome: { verdict: string; detail: string; interrupted: boolean };
 }
 

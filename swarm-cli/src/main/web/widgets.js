@@ -101,7 +101,7 @@ export const notice = { text: '', failed: false, until: 0 };
 /** Sends a change, and reports its outcome. Returns the answer; undefined if it has failed. @param {string} path @param {object} body @param {string} done */
 export const act = (path, body, done) => report(post(path, body), done);
 
-/** @template T @param {Promise<T>} action @param {string} done */
+/** @template T @param {Promise<T>} action @param {string} done empty: only a failure is reported */
 export async function report(action, done) {
   try {
     const answer = await action;

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -23,6 +24,9 @@ import org.awaitility.Awaitility;
 final class Browser implements AutoCloseable {
     static final String TAB = "\uE004";
     static final String ENTER = "\uE007";
+    static final String BACKSPACE = "\uE003";
+    /** Control and A. The last key lets go of Control, which only {@link #type} understands. */
+    static final String SELECT_ALL = "\uE009a\uE000";
     static final String UP = "\uE013";
     static final String DOWN = "\uE015";
     private static final String CONTROL = "\uE009";
@@ -72,7 +76,11 @@ final class Browser implements AutoCloseable {
 
     /** Waits until the page's text has all these regular expressions. Any white space counts as one space. */
     void shows(String... patterns) {
-        Awaitility.await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+        showsWithin(Duration.ofMinutes(2), patterns);
+    }
+
+    void showsWithin(Duration limit, String... patterns) {
+        Awaitility.await().atMost(limit).untilAsserted(() -> {
             var text = text();
             for (var pattern : patterns) {
                 assertTrue(Pattern.compile(pattern).matcher(text).find(), () -> pattern + " is missing in: " + text);
@@ -129,6 +137,19 @@ final class Browser implements AutoCloseable {
 
     private void act(List<Map<String, ?>> actions) {
         post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keyboard", "actions", actions))));
+    }
+
+    /** Drags these files and folders from outside the browser onto the page. */
+    void drop(Path... files) {
+        var data = Map.of("items", List.of(), "files", Stream.of(files).map(Path::toString).toList(),
+                "dragOperationsMask", 1);
+        Stream.of("dragEnter", "dragOver", "drop")
+                .forEach(type -> devTools("Input.dispatchDragEvent",
+                        Map.of("type", type, "x", width / 2, "y", 200, "data", data)));
+    }
+
+    void downloadInto(Path folder) {
+        devTools("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
     }
 
     void confirm() {

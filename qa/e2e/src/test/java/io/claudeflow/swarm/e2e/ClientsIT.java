@@ -107,7 +107,7 @@ class ClientsIT {
                 "printf 'id;text\\na;<b>Total 34,73\\nb;Total 99,10\\n' | swarm task submit --wait --name marked --rows - --sources --prompt Go.");
         try (var console = RunningConsole.start(swarm, "clients", folder); var browser = new Browser()) {
             browser.open(console.link().group());
-            browser.shows("Overview");
+            browser.shows("Drop documents here");
             browser.open(console.link().group(1) + "/#/tasks/marked");
             browser.shows("2 rows, 1 to check");
             browser.click("34.73");

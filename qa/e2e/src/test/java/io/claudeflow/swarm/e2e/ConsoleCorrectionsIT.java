@@ -36,7 +36,7 @@ class ConsoleCorrectionsIT {
             var output = Files.createDirectories(Path.of("target/console-corrections").toAbsolutePath());
             try (var console = RunningConsole.start(local, NAMESPACE, output); var browser = new Browser()) {
                 browser.open(console.link().group());
-                browser.shows("is all right");
+                browser.shows("Drop documents here");
                 browser.open(console.link().group(1) + "/#/tasks/" + task);
                 correctByKeyboard(browser);
                 look(browser, "write".equals(System.getProperty("swarm.docs"))

@@ -71,6 +71,7 @@ class ConsoleIT {
     @BeforeAll
     void signIn() {
         browser.open(console.link().group());
+        browser.click("Swarm");
         browser.shows("papers is all right");
     }
 
@@ -195,7 +196,7 @@ class ConsoleIT {
         };
         swarm.create(LlmSwarm.task("tidy-up", "executor: llm, tools: [shell], approve: [shell]",
                 "Tidy up the folder of drafts."));
-        go("");
+        go("overview");
         browser.shows("1 task waits for your approval");
         browser.click("tidy-up");
         browser.shows("wants to call shell. rm -r drafts");
@@ -378,7 +379,7 @@ class ConsoleIT {
         swarm.create(LlmSwarm.task("wide",
                 "priority: critical, subtasks: [{name: list, task: seq 900}, {name: each, itemsFrom: list, task: sleep 300}]",
                 "true"));
-        go("");
+        go("overview");
         browser.shows("Queue ([89]\\d\\d|1,\\d+) steps");
         swarm.command("task cancel wide");
     }

@@ -21,6 +21,8 @@ class ConsoleScreensIT {
         try (var console = RunningConsole.start(swarm, "default", folder); var browser = new Browser()) {
             var link = console.link();
             browser.open(link.group());
+            browser.shows("Drop documents here");
+            browser.click("Swarm");
             browser.shows(SharedSwarm.CLUSTER + " is all right");
             browser.open(link.group(1) + "/#/submit");
             browser.shows("Script for bash");

@@ -34,7 +34,7 @@ class ConsoleTurnsIT {
             var output = Files.createDirectories(Path.of("target/console-turns").toAbsolutePath());
             try (var console = RunningConsole.start(local, NAMESPACE, output); var browser = new Browser()) {
                 browser.open(console.link().group());
-                browser.shows("is all right");
+                browser.shows("Drop documents here");
                 browser.open(console.link().group(1) + "/#/tasks/fix-price");
                 look(browser,
                         "write".equals(System.getProperty("swarm.docs"))

@@ -76,6 +76,10 @@ class JobListsIT {
                 : output;
         try (var console = RunningConsole.start(local, NAMESPACE, output); var browser = new Browser()) {
             browser.open(console.link().group());
+            browser.shows("Jobs from the command line", "grep 42 price");
+            browser.click("Add documents");
+            browser.shows("2 documents read", "Review 1 mark", "Add documents: drop them here");
+            browser.click("Swarm");
             browser.shows("Latest jobs", "grep 42 price");
             browser.click("All tasks");
             browser.shows("New task", "2 rows, 1 failed", "Raise the <b>price</b>.", "over budget");

@@ -43,7 +43,7 @@ class PartsShownIT {
             var output = Files.createDirectories(Path.of("target/console-parts").toAbsolutePath());
             try (var console = RunningConsole.start(local, NAMESPACE, output); var browser = new Browser()) {
                 browser.open(console.link().group());
-                browser.shows("is all right");
+                browser.shows("Drop documents here");
                 browser.open(console.link().group(1) + "/#/tasks/wide");
                 look(browser, output);
             }

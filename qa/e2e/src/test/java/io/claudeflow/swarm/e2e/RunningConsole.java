@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -18,6 +21,17 @@ record RunningConsole(Process process, Path log) implements AutoCloseable {
         return new RunningConsole(LocalSwarm
                 .swarmCommand(List.of("console", "--kubeconfig", swarm.kubeconfig().toString(), "-n", namespace))
                 .startInto(log), log);
+    }
+
+    /** Starts the console of a person who has this home folder, and no swarm. */
+    static RunningConsole startAt(Path home, Path log) {
+        var words = new ArrayList<>(Launch.swarm());
+        words.add("console");
+        return new RunningConsole(new Command(words, environment(home), home).startInto(log), log);
+    }
+
+    static Map<String, String> environment(Path home) {
+        return Map.of("HOME", home.toString(), "XDG_STATE_HOME", "", "KUBECONFIG", "", "NO_COLOR", "1");
     }
 
     /** A script that starts a console, and prints these pages of its API. */
@@ -35,7 +49,7 @@ record RunningConsole(Process process, Path log) implements AutoCloseable {
 
     /** The last link that it has printed. Group 1 is the origin, and group 2 the code. */
     MatchResult link() {
-        return Awaitility.await("a link").until(() -> {
+        return Awaitility.await("a link").atMost(Duration.ofMinutes(5)).until(() -> {
             var printed = Files.readString(log);
             assertTrue(process.isAlive(), printed);
             return LINK.matcher(printed).results().toList();

@@ -23,9 +23,10 @@ import java.util.stream.Stream;
  * @param work its check and its prompt, or its fields
  * @param table the id of the table whose part it is, or whose parts it sums up
  * @param isTable whether its result is a table, and not a patch
+ * @param ofDocuments whether it makes a table of documents, to which more documents can be added
  */
 public record JobSummary(String place, String work, JobOutcome outcome, String cost, String table,
-        boolean isTable) {
+        boolean isTable, boolean ofDocuments) {
     private static final long THOUSAND = 1_000;
 
     /** @param parts {@linkplain PagedList#outline outlines} of a task, or of the parts of a table in their order. Empty: it is no job */
@@ -41,7 +42,8 @@ public record JobSummary(String place, String work, JobOutcome outcome, String c
                     fixes
                             ? JobOutcome.ofPatch(first)
                             : JobOutcome.ofTable(parts, wholeTable ? part.map(TablePart::count).orElse(1) : 1),
-                    cost(parts), part.map(TablePart::table).orElse(""), !fixes);
+                    cost(parts), part.map(TablePart::table).orElse(""), !fixes,
+                    !fixes && JobOutcome.hasDocuments(first));
         });
     }
 
