@@ -1,22 +1,29 @@
 package io.claudeflow.swarm.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.interactive.action.PDActionJavaScript;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The documents of a table in the console, among them files whose names and contents have scripts. */
@@ -33,6 +40,7 @@ class ConsoleDocumentsIT {
     private final Path folder;
     private final ScriptedProvider provider = new ScriptedProvider();
     private final LlmSwarm swarm;
+    private final String task;
     private final SignedInConsole console;
     private final Terminal terminal;
 
@@ -42,7 +50,7 @@ class ConsoleDocumentsIT {
         writeDocuments();
         swarm = new LlmSwarm(local, NAMESPACE);
         start(swarm, provider);
-        var task = extract(swarm, new Terminal(local::bash).in(folder.toString()));
+        task = extract(swarm, new Terminal(local::bash).in(folder.toString()));
         console = SignedInConsole.start(local, local.kubeconfig(), NAMESPACE, folder);
         terminal = console.terminal().with("table=tasks/" + task + " pdf='" + PDF + "'");
     }
@@ -129,6 +137,33 @@ class ConsoleDocumentsIT {
                 """);
         terminal.ok("api \"$(of $table '' in/drawing.svg)\" | jq -r .text").says("<script>");
         terminal.ok("api \"$(of $table '' in/false.jpg)\"").says("cannot be shown: in/false.jpg is damaged");
+    }
+
+    @Test
+    @EnabledIf("io.claudeflow.swarm.e2e.Browser#installed")
+    void noNameAndNoContentRunsInThePage() throws IOException {
+        try (var browser = new Browser()) {
+            browser.open(console.console().link().group());
+            Awaitility.await().until(() -> browser.value("localStorage.length").asInt() > 0);
+            var page = console.console().link().group(1) + "/#/";
+            browser.open(page + "tasks/" + task);
+            browser.shows(Pattern.quote(PDF));
+            assertNothingRan(browser);
+            var contents = Map.of(PDF, "", "in/photo.jpg", "", "in/page.html", MARKUP, "in/drawing.svg", "<script>");
+            contents.forEach((item, text) -> {
+                browser.open(page + "review/" + task + "?kind=tasks&item=" + URLEncoder.encode(item, StandardCharsets.UTF_8));
+                browser.shows(Pattern.quote(item) + ".*Original.*" + Pattern.quote(text));
+                Awaitility.await(item).until(() -> !browser.value("document.querySelector('.paper img, .paper pre') === null").asBoolean());
+                assertNothingRan(browser);
+            });
+        }
+    }
+
+    private static void assertNothingRan(Browser browser) {
+        assertNotEquals("ran", browser.value("document.title").asText());
+        // The content security policy would stop a script, so the markup itself must be absent too.
+        assertEquals(0, browser.value("document.querySelectorAll('[onerror], [onload], body script, iframe, embed, object').length").asInt());
+        assertEquals(List.of(), browser.errors());
     }
 
     @Test

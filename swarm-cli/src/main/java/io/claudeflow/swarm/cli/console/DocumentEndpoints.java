@@ -8,6 +8,7 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.vertx.core.buffer.Buffer;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The document of a table's item. A browser gets only JSON, pictures that the converter has drawn, and the original as a download. No header has a
@@ -30,8 +31,14 @@ record DocumentEndpoints(LoadedTables tables, ItemDocuments documents) {
         return Map.of("PUT " + PATH, (call, bytes) -> json(document(call).add(bytes)));
     }
 
+    /** Reading a large table takes seconds, so it is read again only for an item that it lacks. */
     private ItemDocument document(Call call) throws InterruptedException {
-        var loaded = tables.loadWithAnyCorrections(call);
+        var known = tables.lastLoaded(call).flatMap(loaded -> document(loaded, call));
+        return (known.isPresent() ? known : document(tables.load(call), call))
+                .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND, "This table has no such document."));
+    }
+
+    private Optional<ItemDocument> document(LoadedTables.Loaded loaded, Call call) {
         var saved = loaded.saved();
         var store = saved == null ? documents.inputsOf(loaded.task()) : DocumentStore.ofFiles(saved::file);
         return documents.of(store, loaded.results(), call.get("item"), call.get("file"));

@@ -86,6 +86,18 @@ final class LoadedTables {
                 && known.version().startsWith(new TaskTables(swarm).version(resource) + " ") ? known : load(call);
     }
 
+    /**
+     * Returns the table as the page has got it last, even if its job has gone on since. Empty: another table was loaded last. The API server is still
+     * asked for a task, so a person who may no longer read that task is refused.
+     */
+    Optional<Loaded> lastLoaded(Call call) throws InterruptedException {
+        if (saved(call) instanceof SavedTable saved) {
+            return Optional.ofNullable(last).filter(known -> saved.equals(known.saved()));
+        }
+        var uid = named(call).uid();
+        return Optional.ofNullable(last).filter(known -> known.saved() == null && known.task().uid().equals(uid));
+    }
+
     Loaded load(Call call) throws InterruptedException {
         if (saved(call) instanceof SavedTable saved) {
             return load(saved);

@@ -33,11 +33,12 @@ public final class ItemDocuments {
     }
 
     /**
-     * Throws NotFound if the table has no such item.
+     * Empty: the table has no such item.
      *
      * @param attachment the name of a file inside the item's file; empty: that file itself
      */
-    public ItemDocument of(DocumentStore store, ItemResults table, String item, String attachment) {
-        return new ItemDocument(swarm, store, returned, runs.find(table.runs(), item), attachment, open);
+    public Optional<ItemDocument> of(DocumentStore store, ItemResults table, String item, String attachment) {
+        return runs.find(table.runs(), item)
+                .map(run -> new ItemDocument(swarm, store, returned, run, attachment, open));
     }
 }

@@ -2,10 +2,9 @@ package io.claudeflow.swarm.jobs.original;
 
 import static io.claudeflow.swarm.jobs.original.TaskFilesTest.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.AbstractList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,7 +33,7 @@ class RunIndexTest {
         var _ = index.find(largeTable(), "1.pdf");
         reads = 0;
 
-        assertEquals(run("9999.pdf"), index.find(largeTable(), "9999.pdf"));
+        assertEquals(run("9999.pdf"), index.find(largeTable(), "9999.pdf").orElseThrow());
         assertEquals(2, reads);
     }
 
@@ -43,7 +42,7 @@ class RunIndexTest {
         var _ = index.find(largeTable(), "0.pdf");
         List<JsonNode> other = List.of(run("a.pdf"), run("0.pdf", "other"));
 
-        assertThrows(SwarmException.class, () -> index.find(other, "1.pdf"));
-        assertEquals(other.getLast(), index.find(other, "0.pdf"));
+        assertTrue(index.find(other, "1.pdf").isEmpty());
+        assertEquals(other.getLast(), index.find(other, "0.pdf").orElseThrow());
     }
 }
