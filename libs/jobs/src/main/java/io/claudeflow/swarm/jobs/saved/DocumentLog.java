@@ -148,6 +148,10 @@ final class DocumentLog {
         return bytes;
     }
 
+    boolean hasRuns() {
+        return !runs.isEmpty();
+    }
+
     /** Changes when a row does. */
     long version() {
         return version;

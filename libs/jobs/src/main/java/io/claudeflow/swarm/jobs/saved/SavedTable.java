@@ -65,7 +65,7 @@ public final class SavedTable {
     }
 
     private long toCheck() throws InterruptedException {
-        if (version() == 0) {
+        if (!folder.read(DocumentLog::hasRuns)) {
             return 0;
         }
         synchronized (counting) {
