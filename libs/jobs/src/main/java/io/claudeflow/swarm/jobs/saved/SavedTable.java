@@ -6,6 +6,7 @@ import io.claudeflow.swarm.client.caller.Usage;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.selection.SwarmSelection;
 import io.claudeflow.swarm.client.task.NamedTask;
+import io.claudeflow.swarm.client.task.TablePart;
 import io.claudeflow.swarm.client.task.Tasks;
 import io.claudeflow.swarm.jobs.extract.ExtractJob;
 import io.claudeflow.swarm.jobs.submit.ModelRequest;
@@ -192,7 +193,8 @@ public final class SavedTable {
             Usage.require(!paths.isEmpty(), "No document waits. Add documents first.");
             boolean isSample = phase == TableState.Phase.SAMPLING;
             boolean hasNewLimit = maxCost != null && (state.maxCost == null || state.maxCost.compareTo(maxCost) != 0);
-            if (isSample || hasNewLimit) {
+            // The swarm cancels a task that has been suspended for too long.
+            if (isSample || hasNewLimit || !state.task.isEmpty() && tasks().find(state.task).filter(TablePart::isCancelled).isPresent()) {
                 BatchRun.abandon(state, tasks());
             }
             if (maxCost != null || !EnumSet
