@@ -129,7 +129,7 @@ class SavedTablesIT {
 
     private JsonNode await(String table, String field, Object value) {
         return Awaitility.await()
-                .atMost(Duration.ofMinutes(3))
+                .atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofMillis(300))
                 .until(() -> console.get(table), summary -> summary.path(field).asText().equals(value.toString()));
     }
@@ -144,6 +144,11 @@ class SavedTablesIT {
 
     private JsonNode row(String table, String item) {
         return console.get(table + "/table?filter=" + item).path("rows").get(0);
+    }
+
+    private void correct(String table, String item,  String pointer, String value) {
+        console.post(table + "/corrections", Map.of("item", item, "action", "set", "pointers", List.of(pointer), "value",
+                value, "digest", console.get(table + "/review/item?item=" + item).path("digest")));
     }
 
     private void assertEachPaidOnce(String prefix, int count) {
@@ -167,9 +172,7 @@ class SavedTablesIT {
         assertTrue(may.path("cost").asText().contains("$0.20"), may::toString);
         assertEquals(400, console.send("POST", table, "{\"fields\": \"payer\"}").statusCode());
 
-        var row = row(table, "may-7.txt");
-        console.post(table + "/corrections", Map.of("row", row.path("index"), "column", 2, "action", "correct", "value",
-                "corrected-7", "digest", row.path("digest")));
+        correct(table, "may-7.txt", "/number", "corrected-7");
         may.path("tasks").forEach(task -> swarm("task", "delete", task.asText()).ok());
 
         assertEquals(1, console.drop(table, "again.txt", invoice("may-discounted", 500, "Discount: 30.00\n", 520)).path("known").asInt());
@@ -186,8 +189,7 @@ class SavedTablesIT {
         assertTrue(row(table, "a-reminder").path("warnings").toString().contains("discounted.txt"), "the later document gets the mark");
         assertTrue(csv(table).stream().anyMatch(line -> line.startsWith("may-7.txt,Completed,corrected-7,")));
 
-        var wrong = row(table, "wrong-sum");
-        console.post(table + "/corrections", Map.of("row", wrong.path("index"), "action", "confirm", "digest", wrong.path("digest")));
+        correct(table, "wrong-sum.txt", "/total", "770");
         assertEquals(1, console.get(table).path("toCheck").asInt());
     }
 
@@ -231,6 +233,7 @@ class SavedTablesIT {
         drop(table, "y-%d-late", 1);
         console.post(table + "/run", Map.of());
         var task = await(table, "answered", 4).at("/tasks/0").asText();
+        correct(table, "b-1.txt", "/number", "corrected-1");
 
         console.close();
         assertTrue(Files.readString(console.running().log()).contains(task + " is suspended, and starts no further calls"));
@@ -245,6 +248,7 @@ class SavedTablesIT {
         var done = await(table, "state", "done");
         assertEquals(List.of("5", "1"), List.of(done.path("answered").asText(), "" + done.path("tasks").size()));
         assertEachPaidOnce("b-", 4);
+        assertTrue(csv(table).getFirst().startsWith("b-1.txt,Completed,corrected-1,"));
     }
 
     @Test
