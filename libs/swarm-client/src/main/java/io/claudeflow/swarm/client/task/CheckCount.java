@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param items how many items these rows belong to
  */
 public record CheckCount(long rows, long items) {
-    public static final String ANNOTATION = "swarm.claudeflow.io/to-check";
+    public static final String ANNOTATION = JobLabel.TO_CHECK;
 
     private static final Pattern STORED = Pattern.compile("([0-9]{1,9}) ([0-9]{1,9}) (.+)");
 

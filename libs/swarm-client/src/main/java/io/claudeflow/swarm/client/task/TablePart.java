@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.client.task;
 
+import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
 import io.claudeflow.swarm.mesh.memory.TaskData;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param number from 1 to {@code count}
  */
 public record TablePart(String table, int number, int count) {
-    public static final String LABEL = "swarm.claudeflow.io/table";
+    public static final String LABEL = JobLabel.TABLE;
     /** Such as 2/10. */
     public static final String ANNOTATION = "swarm.claudeflow.io/part";
     /** Tells the command that submits the parts of a cancellation, because none of them may be running at that moment. */

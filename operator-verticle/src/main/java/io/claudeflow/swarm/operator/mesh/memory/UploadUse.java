@@ -120,16 +120,31 @@ public final class UploadUse {
         return spare;
     }
 
-    /** The inputs of the tasks that have items to check. The status counts these items without the corrections of people. */
+    /** The inputs of the tables that have rows to check. */
     Set<String> toCheck() {
         return tasks.get()
                 .stream()
-                .filter(task -> Optional.ofNullable(task.getStatus())
-                        .map(SwarmTaskStatus::items)
-                        .map(ItemsStatus::toCheck)
-                        .orElse(0) > 0)
+                .collect(Collectors.groupingBy(task -> labels(task).getOrDefault(JobLabel.TABLE, task.ledgerUid())))
+                .values()
+                .stream()
+                .filter(UploadUse::hasRowsToCheck)
+                .flatMap(List::stream)
                 .flatMap(UploadUse::inputs)
                 .collect(Collectors.toSet());
+    }
+
+    /** The status counts until somebody has read the table. It knows neither the corrections, nor marks such as those for sums. */
+    private static boolean hasRowsToCheck(List<? extends SwarmTask> parts) {
+        return parts.stream()
+                .flatMap(task -> Stream.ofNullable(task.getMetadata().getAnnotations()))
+                .flatMap(annotations -> Stream.ofNullable(annotations.get(JobLabel.TO_CHECK)))
+                .findFirst()
+                .map(count -> !count.startsWith("0 "))
+                .orElseGet(() -> parts.stream()
+                        .anyMatch(task -> Optional.ofNullable(task.getStatus())
+                                .map(SwarmTaskStatus::items)
+                                .map(ItemsStatus::toCheck)
+                                .orElse(0) > 0));
     }
 
     /** Read these before {@link #spare}: a task that is among the starts is then also in the cache. */

@@ -81,6 +81,16 @@ class UploadUseTest {
     }
 
     @Test
+    void theCountOfTheWholeTablePrevailsOverTheStatus() {
+        var noted = JOB + ", annotations: {swarm.claudeflow.io/to-check: '%s 1 2027-01-01T00:00:00Z'}";
+        tasks.add(task(noted.formatted("0 0"), EXPIRES, ENDED + ", items: {total: 3, toCheck: 1}"));
+        assertEquals(Set.of(), use.toCheck());
+
+        tasks.set(0, task(noted.formatted("2 2"), EXPIRES, ENDED + ", items: {total: 3, toCheck: 0}"));
+        assertEquals(Set.of("u"), use.toCheck());
+    }
+
+    @Test
     void aCreationAndARetryAreStartsAlsoAfterTheTaskIsDeleted() {
         var created = now;
         use.changed(task(JOB + ", generation: 1", EXPIRES, ""));

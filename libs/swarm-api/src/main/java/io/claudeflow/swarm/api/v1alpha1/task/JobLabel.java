@@ -13,6 +13,10 @@ public final class JobLabel {
     public static final Duration LIFETIME = Duration.ofDays(30);
     /** The annotation with the time (RFC 3339) at which the job's patch or table was last applied, written or downloaded. */
     public static final String COLLECTED = "swarm.claudeflow.io/collected";
+    /** The label that all tasks of a table of several parts share. */
+    public static final String TABLE = "swarm.claudeflow.io/table";
+    /** The annotation on a table's first task. It begins with the number of rows that are to check after the corrections, and a blank. */
+    public static final String TO_CHECK = "swarm.claudeflow.io/to-check";
 
     private JobLabel() {}
 
