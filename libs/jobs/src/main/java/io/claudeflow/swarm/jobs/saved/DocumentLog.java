@@ -216,7 +216,7 @@ final class DocumentLog {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    /** An interruption would close a channel in the middle of a line, and does not disturb a RandomAccessFile. */
+    /** Writes over a line that a crash has cut. */
     private void append(List<ObjectNode> lines) throws IOException {
         if (lines.isEmpty()) {
             return;
@@ -228,7 +228,7 @@ final class DocumentLog {
                 out.write(Json.bytes(line));
                 out.write('\n');
             }
-            out.getFD().sync();
+            out.getChannel().force(false);
         }
         refresh();
     }

@@ -158,7 +158,7 @@ final class TableFolder {
         var file = Files.createTempFile(path.resolve(INCOMING), "", "");
         try (var out = new FileOutputStream(file.toFile())) {
             content.copyTo(out);
-            out.getFD().sync();
+            out.getChannel().force(false);
             return file;
         } catch (IOException e) {
             Files.delete(file);
