@@ -29,9 +29,11 @@ export function steps(path, { query }, task, spec, version) {
     </div>`;
 }
 
-/** What one run has done. @param {string} path @param {string} step as the logs name it @param {string} label @param {Run | undefined} run @param {Task} task
+/** What one run has done. @param {string} shownPath @param {string} step as the logs name it @param {string} label @param {Run | undefined} run @param {Task} task
  * @param {string | undefined} script empty if it is unknown, and undefined if it is shown elsewhere @param {string} version */
-export function stepDetails(path, step, label, run, task, script, version) {
+export function stepDetails(shownPath, step, label, run, task, script, version) {
+  // A table of several parts also shows the runs of its other tasks.
+  const path = run?.task ? `tasks/${encodeURIComponent(run.task)}` : shownPath;
   const scriptView = script ? block(script, 'Script of the step') : html`<p class="empty">Only a SwarmTask shows its scripts.</p>`;
   return html`<div>
     ${card(html`${label} ${run ? badge(run.phase) : nothing}`, html`

@@ -109,7 +109,7 @@ export interface Placement { message?: string; waiting: { subtask?: string; mess
 
 export interface Run {
   step?: string; subtask: string; item?: string; phase: string; attempts: number; agent?: string; duration?: string; result?: string; message?: string;
-  duplicateOf?: string;
+  duplicateOf?: string; task?: string;
 }
 
 export interface Items { next?: string; items: Run[] }

@@ -152,6 +152,11 @@ final class Browser implements AutoCloseable {
         devTools("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
     }
 
+    String clipboard() {
+        devTools("Browser.grantPermissions", Map.of("permissions", List.of("clipboardReadWrite")));
+        return value("navigator.clipboard.readText()").asText();
+    }
+
     void confirm() {
         post("/alert/accept", Map.of());
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +57,8 @@ class JobListsIT {
             }
             if (Browser.installed()) {
                 var tables = "kubectl -n " + NAMESPACE + " get swarmtasks -l swarm.claudeflow.io/table -o name";
-                look(local, terminal.value(tables + " | sed -n 's|.*/\\(.*\\)-1$|\\1|p'"));
+                look(local, terminal.value(tables + " | sed -n 's|.*/\\(.*\\)-1$|\\1|p'"),
+                        (browser, origin) -> new JobResultScreens(terminal, provider, browser, origin, folder));
                 terminal.ok(tables + " | xargs -r kubectl -n " + NAMESPACE + " wait --for=delete");
             }
         }
@@ -69,7 +71,8 @@ class JobListsIT {
         return turn.prompt().contains("illegible") ? "SAY I cannot read it." : "SAY {\"payer\": \"Zoë\"}";
     }
 
-    private static void look(LocalSwarm local, String table) throws IOException {
+    private static void look(LocalSwarm local, String table, BiFunction<Browser, String, JobResultScreens> screens)
+            throws IOException {
         var output = Files.createDirectories(Path.of("target/console-jobs").toAbsolutePath());
         var pictures = "write".equals(System.getProperty("swarm.docs"))
                 ? LocalSwarm.REPOSITORY.resolve("docs/images")
@@ -94,9 +97,14 @@ class JobListsIT {
             browser.click(table + "-1");
             browser.shows("without an answer in all parts: swarm task retry " + table + "-1");
             assertFalse(browser.text().contains("Run again"), "one part would overspend the budget of its table");
+            var results = screens.apply(browser, console.link().group(1));
+            results.aTableOfPartsIsShownAndDownloadedWhole(table);
             browser.click("Delete");
             browser.confirm();
             browser.shows("New task", "All 4 ");
+            results.aCorrectionChangesTheCountOfEveryTableWithThatDocument();
+            results.aStoppedTableIsDownloadedAndOnlyItsMissingRowIsPaidFor();
+            results.gitAppliesADownloadedAndACopiedPatch();
             assertEquals(List.of(), browser.errors());
         }
     }

@@ -19,11 +19,20 @@ public record CommandHints(String program, ParseResult typed) {
     private static final Set<String> LOCAL = Set.of("up", "down");
 
     public String complete(String message) {
-        var swarm = option("--swarm") + option("--data-dir");
-        var server = swarm + option("--kubeconfig") + option("--namespace");
         return COMMAND.matcher(message)
                 .replaceAll(found -> Matcher.quoteReplacement(found.group(1) + program + " " + found.group(2)
-                        + (LOCAL.contains(found.group(2)) ? swarm : server)));
+                        + options(found.group(2), message.substring(found.end()).split("[;\\n]|: ", 2)[0])));
+    }
+
+    /** A command refuses an option that is given twice, so this leaves out those that the recommended command has. */
+    private String options(String command, String arguments) {
+        var swarm = arguments.contains(" --swarm ") || arguments.contains(" --data-dir ")
+                ? ""
+                : option("--swarm") + option("--data-dir");
+        return LOCAL.contains(command)
+                ? swarm
+                : swarm + (arguments.contains(" --kubeconfig ") ? "" : option("--kubeconfig"))
+                        + (arguments.contains(" -n ") ? "" : option("--namespace"));
     }
 
     private String option(String name) {
