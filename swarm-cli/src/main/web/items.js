@@ -98,7 +98,7 @@ function draw() {
 /** The item and the cell that are open, and the edits that the rows lack. @typedef {{ path: string, item: string, cell: string, edits: Map<string, QueuedEdit[]> }} Choice */
 
 /** @param {Spec} spec */
-function nounOf({ each }) {
+export function nounOf({ each }) {
   if (each?.pattern) return 'file';
   return each?.data ? 'row' : 'item';
 }

@@ -7,7 +7,7 @@ import { candidates, correction } from './candidates.js';
 import { changes } from './changes.js';
 import { withSelection } from './commands.js';
 import { approval, conversations, decidedApprovals, followUp } from './conversation.js';
-import { hasItemTable, itemTable } from './items.js';
+import { hasItemTable, itemTable, nounOf } from './items.js';
 import { aboutJob } from './jobs.js';
 import { linkTo } from './place.js';
 import { pullRequest, repositoryTable, withDelivery } from './repositories.js';
@@ -79,9 +79,6 @@ const asWholeTable = (part, whole) => ({
   ...part, tableVersion: JSON.stringify(whole),
   status: whole.phase === part.status.phase ? part.status : { ...part.status, phase: whole.phase, reason: undefined, message: whole.message, finishedAt: whole.ended },
 });
-
-/** @param {Spec} spec */
-const nounOf = ({ each }) => each?.pattern ? 'file' : each?.data ? 'row' : 'item';
 
 /** @param {Spec} spec */
 function parameters(spec) {
