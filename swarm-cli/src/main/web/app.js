@@ -61,7 +61,7 @@ function page() {
   document.title = [ofJobs ? '' : place.name, title, !ofJobs && cluster?.name || 'Swarm console'].filter(Boolean).join(' · ');
   return html`
     <header>
-      <a class="brand" href="#/"><img src="icon.svg" alt="" width="24" height="24">${!ofJobs && cluster?.name || 'Swarm'}</a>
+      <a class="brand" href="#/"><img src="icon.svg" alt="" width="24" height="24">${!ofJobs && cluster?.name || 'Console'}</a>
       <nav aria-label="Sections">${SECTIONS.map(([name, label]) => link(name, label, section))}</nav>
       ${cluster && !ofJobs ? html`<span class="muted">${cluster.namespace}</span>${badge(error ? 'Disconnected' : cluster.status.phase ?? 'Pending')}` : nothing}
       ${ofJobs ? nothing : html`<nav class="screens" aria-label="Screens">
