@@ -92,13 +92,13 @@ export class PageViewer {
     if (!picture) return waiting(error);
     const note = noWords ?? page?.note;
     const box = value && page?.values[value.pointer];
-    // A value that was not found has no box, but the page may have the proposal.
-    const proposed = page?.words.filter(({ text }) => !box && value?.proposal && essence(text) && essence(text).replace(/^\D+(?=\d)/, '') === essence(value.proposal)) ?? [];
-    [this.showing, this.#wanted] = [picture.src, JSON.stringify(box ?? proposed[0]?.box)];
+    // The box of a value that was not found is around what the page says instead.
+    const kind = value?.source?.match ? 'selected' : 'proposed';
+    [this.showing, this.#wanted] = [picture.src, JSON.stringify(box)];
     return html`${note ? html`<p class="no-words">${sentence(note)}</p>` : nothing}
       <div class="sheet" .style=${`--width: ${picture.naturalWidth}px`}>${picture}<svg aria-hidden="true">
         ${page?.words.map(({ box }, at) => rectangle(box, 'word', event => this.#takeWords(page, at, event.shiftKey)))}
-        ${proposed.map(word => rectangle(word.box, 'proposed'))}${box ? rectangle(box, 'selected') : nothing}</svg></div>`;
+        ${box ? rectangle(box, kind) : nothing}</svg></div>`;
   }
 
   /** @param {PageWords} page @param {number} clicked @param {boolean} extend whether the words since the last click are taken too */
@@ -159,9 +159,6 @@ export class PageViewer {
 
 /** @param {string | undefined} error */
 const waiting = error => html`<p class="waiting ${error ? 'error' : 'muted'}">${error ? sentence(error) : 'Loading the document…'}</p>`;
-
-/** The letters and digits of a text, so that 13,40 resembles 13.40. @param {string} text */
-const essence = text => text.replace(/[^\p{L}\p{N}]/gu, '').toLowerCase();
 
 /** @param {Box} box @param {string} kind @param {(event: MouseEvent) => void} [click] */
 const rectangle = ({ x, y, width, height }, kind, click) =>

@@ -30,7 +30,8 @@ public final class Converted implements Closeable {
     }
 
     /** Blocks. Throws IOException with a sentence that names the file and the cause. */
-    public static Converted of(Conversion.Request request, FileVersion file, BooleanSupplier wanted) throws IOException {
+    public static Converted of(Conversion.Request request, FileVersion file, BooleanSupplier wanted)
+            throws IOException {
         if (file.size() > Conversion.MAX_FILE_BYTES) {
             throw new IOException(request.name() + " " + Conversion.TOO_LARGE);
         }

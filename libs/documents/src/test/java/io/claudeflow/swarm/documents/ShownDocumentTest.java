@@ -140,7 +140,8 @@ class ShownDocumentTest {
         var tagged = new ByteArrayOutputStream();
         tagged.write(plain, 0, 2);
         tagged.write(HexFormat.of()
-                .parseHex("ffe100224578696600004d4d002a0000000800010112000300000001%04x000000000000".formatted(orientation)));
+                .parseHex("ffe100224578696600004d4d002a0000000800010112000300000001%04x000000000000"
+                        .formatted(orientation)));
         tagged.write(plain, 2, plain.length - 2);
         var document = open("a.jpg", tagged.toByteArray());
 

@@ -151,9 +151,12 @@ class ConsoleDocumentsIT {
             assertNothingRan(browser);
             var contents = Map.of(PDF, "", "in/photo.jpg", "", "in/page.html", MARKUP, "in/drawing.svg", "<script>");
             contents.forEach((item, text) -> {
-                browser.open(page + "review/" + task + "?kind=tasks&item=" + URLEncoder.encode(item, StandardCharsets.UTF_8));
+                browser.open(page + "review/" + task + "?kind=tasks&item="
+                        + URLEncoder.encode(item, StandardCharsets.UTF_8));
                 browser.shows(Pattern.quote(item) + ".*Original.*" + Pattern.quote(text));
-                Awaitility.await(item).until(() -> !browser.value("document.querySelector('.paper img, .paper pre') === null").asBoolean());
+                Awaitility.await(item)
+                        .until(() -> !browser.value("document.querySelector('.paper img, .paper pre') === null")
+                                .asBoolean());
                 assertNothingRan(browser);
             });
         }
@@ -162,7 +165,10 @@ class ConsoleDocumentsIT {
     private static void assertNothingRan(Browser browser) {
         assertNotEquals("ran", browser.value("document.title").asText());
         // The content security policy would stop a script, so the markup itself must be absent too.
-        assertEquals(0, browser.value("document.querySelectorAll('[onerror], [onload], body script, iframe, embed, object').length").asInt());
+        assertEquals(0,
+                browser.value(
+                        "document.querySelectorAll('[onerror], [onload], body script, iframe, embed, object').length")
+                        .asInt());
         assertEquals(List.of(), browser.errors());
     }
 
@@ -197,10 +203,12 @@ class ConsoleDocumentsIT {
         var document = "document=$(of tasks/" + extract(swarm, shell) + " '' in/may.txt)\n";
         shell.ok(document + "api $document").says("47.60 in May");
 
-        shell.ok("""
-                upload=$(kubectl get swarmtasks -n %1$s --sort-by .metadata.creationTimestamp -o jsonpath='{.items[-1].spec.inputs[0].upload}')
-                swarm memory delete -n %1$s $(swarm memory list -n %1$s swarm.artifacts/parts/$upload | grep -o 'parts/\\S*' | sed 's|^|swarm.artifacts/|')
-                """.formatted(NAMESPACE));
+        shell.ok(
+                """
+                        upload=$(kubectl get swarmtasks -n %1$s --sort-by .metadata.creationTimestamp -o jsonpath='{.items[-1].spec.inputs[0].upload}')
+                        swarm memory delete -n %1$s $(swarm memory list -n %1$s swarm.artifacts/parts/$upload | grep -o 'parts/\\S*' | sed 's|^|swarm.artifacts/|')
+                        """
+                        .formatted(NAMESPACE));
 
         shell.ok(document + "api $document").says("This document is no longer stored. Add the file in/may.txt again");
         shell.ok(document + "api $document -T ../plain.pdf").says("not the one that the row was read from");

@@ -92,7 +92,8 @@ class ConsoleReviewIT {
                     var settled = settled(swarm, task);
                     assertFalse(settled.isEmpty());
                     assertTrue(seen.size() < MARKS && seen.containsAll(settled), seen + " lacks some of " + settled);
-                    System.out.println("Saved at once: " + settled.size() + ", left for later: " + (MARKS - settled.size()));
+                    System.out.println(
+                            "Saved at once: " + settled.size() + ", left for later: " + (MARKS - settled.size()));
 
                     // The other marks come again with their typed texts, also after a reload.
                     browser.reload();
@@ -123,7 +124,10 @@ class ConsoleReviewIT {
 
     /** The documents that are no longer to check, as the command sees them. */
     private static List<String> settled(LlmSwarm swarm, String task) {
-        return rows(swarm, task).stream().filter(row -> !row.contains("to check")).map(row -> row.split("[/,]", -1)[1]).toList();
+        return rows(swarm, task).stream()
+                .filter(row -> !row.contains("to check"))
+                .map(row -> row.split("[/,]", -1)[1])
+                .toList();
     }
 
     private static List<String> column(LlmSwarm swarm, String task, int at) {
@@ -139,13 +143,16 @@ class ConsoleReviewIT {
         var documents = Files.createDirectory(folder.resolve("documents"));
         Files.writeString(documents.resolve("a.pdf"), pdf(List.of("Invoice R-1", "Nordlicht Druck GmbH"),
                 List.of("Posters 120.50", "Leaflets 1.113,40", "Amount to pay: 1.233,90")));
-        Files.writeString(documents.resolve("b.txt"), "Invoice R-2\n<b>Cyan</b> Studio\nLogo 70.00\nAmount to pay: 83.30");
+        Files.writeString(documents.resolve("b.txt"),
+                "Invoice R-2\n<b>Cyan</b> Studio\nLogo 70.00\nAmount to pay: 83.30");
         Files.copy(documents.resolve("b.txt"), documents.resolve("c.txt"));
-        var schema = Files.writeString(folder.resolve("schema.json"), """
-                {"type": "object", "properties": {"total": {"type": "number"}, "lines": {"type": "array", "items": {"type": "object",
-                 "properties": {"name": {"type": "string"}, "amount": {"type": "number"}}}}}}""");
-        var answers = List.of("""
-                {"total": 1233.90, "lines": [{"name": "Posters", "amount": 120.50}, {"name": "Leaflets", "amount": 1118.40}]}""",
+        var schema = Files.writeString(folder.resolve("schema.json"),
+                """
+                        {"type": "object", "properties": {"total": {"type": "number"}, "lines": {"type": "array", "items": {"type": "object",
+                         "properties": {"name": {"type": "string"}, "amount": {"type": "number"}}}}}}""");
+        var answers = List.of(
+                """
+                        {"total": 1233.90, "lines": [{"name": "Posters", "amount": 120.50}, {"name": "Leaflets", "amount": 1118.40}]}""",
                 """
                         {"total": 88.30, "lines": [{"name": "Logo", "amount": 70.00}]}""");
         review(local, "review-kinds", documents, "--answer " + schema, number -> answers.get(number - 1),
@@ -246,12 +253,14 @@ class ConsoleReviewIT {
             var content = pages[at].stream()
                     .collect(Collectors.joining(") ' (", "BT /F 12 Tf 20 TL 70 760 Td (", ") ' ET"));
             kids.append(1 + at).append("0 0 R ");
-            objects.append("""
-                    %1$d0 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Resources<</Font<</F 3 0 R>>>>/Contents %1$d1 0 R>> endobj
-                    %1$d1 0 obj <</Length %2$d>> stream
-                    %3$s
-                    endstream endobj
-                    """.formatted(1 + at, content.length(), content));
+            objects.append(
+                    """
+                            %1$d0 0 obj <</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Resources<</Font<</F 3 0 R>>>>/Contents %1$d1 0 R>> endobj
+                            %1$d1 0 obj <</Length %2$d>> stream
+                            %3$s
+                            endstream endobj
+                            """
+                            .formatted(1 + at, content.length(), content));
         }
         return """
                 %%PDF-1.4

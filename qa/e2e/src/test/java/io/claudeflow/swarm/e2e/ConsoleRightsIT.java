@@ -31,7 +31,8 @@ class ConsoleRightsIT {
     void onlyAPersonWhoMayReadTheTaskAndUseTheMemoryGetsItsDocuments(@TempDir Path folder) throws IOException {
         assumeTrue(Place.realBinaries().isPresent(), "KUBEBUILDER_ASSETS names no API server (CONTRIBUTING.md)");
         try (var provider = new ScriptedProvider();
-                var local = new LocalSwarm(Place.realest(), folder.resolve("data")).up("examples/minimal-cluster.yaml")) {
+                var local = new LocalSwarm(Place.realest(), folder.resolve("data"))
+                        .up("examples/minimal-cluster.yaml")) {
             var shell = new Terminal(local::bash).in(folder.toString());
             shell.ok("mkdir in");
             new DrawnDocument("Birch Bakery", "Total||47.60").writePdf(folder.resolve("in/a.pdf"));
@@ -51,10 +52,12 @@ class ConsoleRightsIT {
                 shell.ok("kubectl -n team delete rolebinding colleague-reader");
 
                 Awaitility.await("the API server has seen the deletion")
-                        .until(() -> shell.run("kubectl --kubeconfig colleague.kubeconfig -n team get swarmtask " + task)
+                        .until(() -> shell
+                                .run("kubectl --kubeconfig colleague.kubeconfig -n team get swarmtask " + task)
                                 .content()
                                 .contains("Forbidden"));
-                assertEquals("403 403 403 403", colleague.terminal().value(all), "the console has the page in its cache");
+                assertEquals("403 403 403 403", colleague.terminal().value(all),
+                        "the console has the page in its cache");
             }
         }
     }

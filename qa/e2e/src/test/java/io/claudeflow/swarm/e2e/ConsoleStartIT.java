@@ -125,7 +125,8 @@ class ConsoleStartIT {
         browser.type("[name=address]", provider.endpoint());
         browser.type("[name=model]", Browser.SELECT_ALL + "scripted");
         browser.type("[name=key]", WRONG_KEY + Browser.ENTER);
-        browser.showsWithin(START, "The model was not connected. The provider \\S+ refuses this key\\.", "Connect a model first");
+        browser.showsWithin(START, "The model was not connected. The provider \\S+ refuses this key\\.",
+                "Connect a model first");
         assertFalse(browser.text().contains(WRONG_KEY));
         browser.type("[name=key]", ScriptedProvider.KEY + Browser.ENTER);
         browser.shows("Your documents are sent to this model scripted", "You see these rows");

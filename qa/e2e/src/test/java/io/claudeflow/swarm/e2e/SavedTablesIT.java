@@ -110,7 +110,8 @@ class SavedTablesIT {
     }
 
     private static String invoice(String number, int net, String extraLine, int total) {
-        return "Invoice %s\nNet: %d.00\nTax: %d.00\n%sTotal: %d.00\n".formatted(number, net, net / 10, extraLine, total);
+        return "Invoice %s\nNet: %d.00\nTax: %d.00\n%sTotal: %d.00\n".formatted(number, net, net / 10, extraLine,
+                total);
     }
 
     /** Returns the path of a new table. */
@@ -123,7 +124,10 @@ class SavedTablesIT {
         for (int at = 1; at <= count; at++) {
             var number = format.formatted(at);
             int net = 10 * (100 + Math.floorMod(number.hashCode(), 9_000));
-            assertEquals(1, console.drop(table, number + ".txt", invoice(number, net, "", net + net / 10)).path("added").asInt());
+            assertEquals(1,
+                    console.drop(table, number + ".txt", invoice(number, net, "", net + net / 10))
+                            .path("added")
+                            .asInt());
         }
     }
 
@@ -146,9 +150,10 @@ class SavedTablesIT {
         return console.get(table + "/table?filter=" + item).path("rows").get(0);
     }
 
-    private void correct(String table, String item,  String pointer, String value) {
-        console.post(table + "/corrections", Map.of("item", item, "action", "set", "pointers", List.of(pointer), "value",
-                value, "digest", console.get(table + "/review/item?item=" + item).path("digest")));
+    private void correct(String table, String item, String pointer, String value) {
+        console.post(table + "/corrections",
+                Map.of("item", item, "action", "set", "pointers", List.of(pointer), "value",
+                        value, "digest", console.get(table + "/review/item?item=" + item).path("digest")));
     }
 
     private void assertEachPaidOnce(String prefix, int count) {
@@ -175,9 +180,13 @@ class SavedTablesIT {
         correct(table, "may-7.txt", "/number", "corrected-7");
         may.path("tasks").forEach(task -> swarm("task", "delete", task.asText()).ok());
 
-        assertEquals(1, console.drop(table, "again.txt", invoice("may-discounted", 500, "Discount: 30.00\n", 520)).path("known").asInt());
+        assertEquals(1,
+                console.drop(table, "again.txt", invoice("may-discounted", 500, "Discount: 30.00\n", 520))
+                        .path("known")
+                        .asInt());
         console.drop(table, "wrong-sum.txt", invoice("june-wrong", 700, "", 777));
-        console.drop(table, "a-reminder.txt", invoice("may-discounted", 500, "Discount: 30.00\n", 520) + "Please pay.\n");
+        console.drop(table, "a-reminder.txt",
+                invoice("may-discounted", 500, "Discount: 30.00\n", 520) + "Please pay.\n");
         assertEquals(List.of("draft", "about $0.02"), fields(console.get(table), "state", "projectedCost"));
         assertEachPaidOnce("may-", 20);
         calls.clear();
@@ -185,8 +194,10 @@ class SavedTablesIT {
 
         assertEquals(List.of("22", "2"), fields(await(table, "state", "done"), "answered", "toCheck"));
         assertEquals(Map.of("june-wrong", 1, "may-discounted", 1), calls);
-        assertTrue(row(table, "wrong-sum").path("warnings").toString().contains("770"), "the sums of May give the rule");
-        assertTrue(row(table, "a-reminder").path("warnings").toString().contains("discounted.txt"), "the later document gets the mark");
+        assertTrue(row(table, "wrong-sum").path("warnings").toString().contains("770"),
+                "the sums of May give the rule");
+        assertTrue(row(table, "a-reminder").path("warnings").toString().contains("discounted.txt"),
+                "the later document gets the mark");
         assertTrue(csv(table).stream().anyMatch(line -> line.startsWith("may-7.txt,Completed,corrected-7,")));
 
         correct(table, "wrong-sum.txt", "/total", "770");
@@ -236,9 +247,11 @@ class SavedTablesIT {
         correct(table, "b-1.txt", "/number", "corrected-1");
 
         console.close();
-        assertTrue(Files.readString(console.running().log()).contains(task + " is suspended, and starts no further calls"));
+        assertTrue(Files.readString(console.running().log())
+                .contains(task + " is suspended, and starts no further calls"));
         console = startConsole();
-        Awaitility.await().until(() -> swarm("get", "swarmtask", task, "-o", "yaml").ok().out().contains("suspend: false"));
+        Awaitility.await()
+                .until(() -> swarm("get", "swarmtask", task, "-o", "yaml").ok().out().contains("suspend: false"));
 
         console.running().process().destroyForcibly().waitFor();
         console = startConsole();
@@ -281,7 +294,8 @@ class SavedTablesIT {
         console.post(table + "/run", Map.of("maxCost", 0.05));
         var stopped = await(table, "state", "stopped");
         assertEquals(List.of("true", "0"), fields(stopped, "budgetSpent", "failed"));
-        assertTrue(stopped.path("message").asText().startsWith("The cost limit of $0.05 is reached."), stopped::toString);
+        assertTrue(stopped.path("message").asText().startsWith("The cost limit of $0.05 is reached."),
+                stopped::toString);
 
         console.post(table + "/run", Map.of("maxCost", "50"));
         assertEquals(60, await(table, "state", "done").path("answered").asInt());
@@ -313,16 +327,22 @@ class SavedTablesIT {
     @Test
     void anUploadThatBreaksOffAddsNothingAndARefusedOneGetsItsAnswer() throws IOException {
         var table = create("Uploads");
-        var incoming = folder.resolve("swarm/local/saved-tables/default").resolve(table.replace("tables/", "")).resolve("incoming").toFile();
+        var incoming = folder.resolve("swarm/local/saved-tables/default")
+                .resolve(table.replace("tables/", ""))
+                .resolve("incoming")
+                .toFile();
         try (var socket = new Socket(console.origin().getHost(), console.origin().getPort())) {
             socket.getOutputStream()
-                    .write(("PUT /api/" + table + "/documents?path=half.txt HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer "
-                            + console.token() + "\r\nContent-Length: 100\r\n\r\nonly a half").getBytes(StandardCharsets.US_ASCII));
+                    .write(("PUT /api/" + table
+                            + "/documents?path=half.txt HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer "
+                            + console.token() + "\r\nContent-Length: 100\r\n\r\nonly a half")
+                            .getBytes(StandardCharsets.US_ASCII));
             Awaitility.await().until(() -> Objects.requireNonNull(incoming.list()).length == 1);
         }
         Awaitility.await().until(() -> Objects.requireNonNull(incoming.list()).length == 0);
 
-        assertEquals(404, console.send("PUT", "tables/000000000000/documents?path=a.txt", "x".repeat(20 << 20)).statusCode());
+        assertEquals(404,
+                console.send("PUT", "tables/000000000000/documents?path=a.txt", "x".repeat(20 << 20)).statusCode());
         console.drop(table, "whole.txt", "a line\n".repeat(100_000));
         assertEquals("[{\"path\":\"whole.txt\",\"size\":700000,\"waiting\":true,\"failed\":false}]",
                 console.get(table + "/documents").path("documents").toString());

@@ -19,13 +19,15 @@ record SignedInConsole(RunningConsole console, Terminal terminal) implements Aut
 
     static SignedInConsole start(LocalSwarm swarm, Path kubeconfig, String namespace, Path folder) {
         var log = folder.resolve("console-" + System.nanoTime() + ".log");
-        var command = LocalSwarm.swarmCommand(List.of("console", "--kubeconfig", kubeconfig.toString(), "-n", namespace));
+        var command = LocalSwarm
+                .swarmCommand(List.of("console", "--kubeconfig", kubeconfig.toString(), "-n", namespace));
         var console = new RunningConsole(new Command(command.words(),
                 Map.of("XDG_STATE_HOME", folder.resolve("state").toString()), folder).startInto(log), log);
         try {
             var link = console.link();
             var token = new Terminal(swarm::bash).value(
-                    "curl -sSf " + link.group(1) + "/api/session -d '{\"code\": \"" + link.group(2) + "\"}' | jq -r .token");
+                    "curl -sSf " + link.group(1) + "/api/session -d '{\"code\": \"" + link.group(2)
+                            + "\"}' | jq -r .token");
             return new SignedInConsole(console, new Terminal(swarm::bash).in(folder.toString())
                     .with("url=" + link.group(1) + " auth='Authorization: Bearer " + token + "'\n" + FUNCTIONS));
         } catch (RuntimeException | AssertionError e) {

@@ -86,7 +86,8 @@ final class ConsoleServer {
         Routes.add(router, "GET /api/changes")
                 .handler(signedIn)
                 .handler(routing -> new ChangeStream(swarm, routing.response()).start());
-        Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm, tables).all(), new SwarmEndpoints(swarm).all(),
+        Stream.of(new TaskEndpoints(swarm).all(), new TableEndpoints(swarm, tables).all(),
+                new SwarmEndpoints(swarm).all(),
                 new ModelEndpoints(own).all(), savedTables.all(), documents.all(),
                 new PatchEndpoints(swarm).all(), new JobEndpoints(swarm, tables).all(),
                 new ReviewEndpoints(swarm, tables).all())

@@ -72,7 +72,8 @@ final class ReviewEndpoints {
         var positions = loaded.table()
                 .origins()
                 .stream()
-                .filter(one -> one.run() == own.run() || !own.content().isEmpty() && one.content().equals(own.content()))
+                .filter(one -> one.run() == own.run()
+                        || !own.content().isEmpty() && one.content().equals(own.content()))
                 .map(Origin::run)
                 .distinct()
                 .toList();

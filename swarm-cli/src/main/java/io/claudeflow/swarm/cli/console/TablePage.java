@@ -106,7 +106,8 @@ record TablePage(List<String> headings, List<Row> rows, int page, int pageRows, 
                     sources.stream().anyMatch(source -> source.facts().has("was")),
                     sheet.pointer(index, column).map(answer::value).orElse(null));
         }).toList();
-        return new Row(sheet.table().origin(index).run(), brief, cells.stream().map(cell -> shortened(cell.text())).toList(), marks,
+        return new Row(sheet.table().origin(index).run(), brief,
+                cells.stream().map(cell -> shortened(cell.text())).toList(), marks,
                 answer.digest(), sheet.isConfirmed(index),
                 isFirst ? answer.run().path("warnings").valueStream().map(JsonNode::asText).toList() : List.of(),
                 isFirst && isSpread ? answer.isWholeItemConfirmed().orElse(null) : null);

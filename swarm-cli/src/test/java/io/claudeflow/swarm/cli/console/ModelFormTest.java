@@ -60,6 +60,7 @@ class ModelFormTest {
         assertEquals("the provider p does not answer: **** is unknown",
                 form.plain("the provider p does not answer: sk-typed is unknown; check llm.endpoint"));
         assertEquals("the provider p does not list the model m; it has a, b",
-                form.plain("the provider p does not list the model m; set llm.model to one that it has, such as [a, b]."));
+                form.plain(
+                        "the provider p does not list the model m; set llm.model to one that it has, such as [a, b]."));
     }
 }

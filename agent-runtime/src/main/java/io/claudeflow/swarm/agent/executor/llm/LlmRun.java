@@ -128,7 +128,8 @@ final class LlmRun implements StepRun {
                 return lookUp(sources, reused.get(),
                         lists.ofKept(reused.get().value(), files.items().keptDoubts())
                                 .and(new Doubts(files.items().readingDoubts(), Map.of()))
-                                .and(brokenValues(reused.get().value())), reused.get().value());
+                                .and(brokenValues(reused.get().value())),
+                        reused.get().value());
             }
             var end = converse(sources, lists);
             // The combined verdict of a review in pieces has more fields than the model's schema.

@@ -60,7 +60,8 @@ final class WrappedValue {
 
     /** The lines of a sideways picture follow each other to the left or to the right. */
     private static boolean isBelow(Box next, Box last) {
-        return next.x() < last.right() && last.x() < next.right() || next.y() < last.bottom() && last.y() < next.bottom();
+        return next.x() < last.right() && last.x() < next.right()
+                || next.y() < last.bottom() && last.y() < next.bottom();
     }
 
     /** Whether a point is a decimal sign depends on the blanks around it, which a span lacks. */

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  * @param openDates the doubts about those of the found values that are only one of two readings of a date such as 06/10/2026
  * @param emptyAnswer whether the answer has nothing but nulls and blank strings
  */
-public record Lookup(Map<String, Place> found, List<String> missing, Map<String, String> doubts, Map<String, String> openDates,
+public record Lookup(Map<String, Place> found, List<String> missing, Map<String, String> doubts,
+        Map<String, String> openDates,
         boolean emptyAnswer) {
     /** A part of a schema in which this keyword is false is not looked up. */
     public static final String KEYWORD = "x-source";

@@ -21,7 +21,8 @@ enum UsualDateOrder {
             + "ID,? 83|IN,? 4[67]|OR,? 97)\\d+");
     private static final Pattern UNITED_STATES = Pattern.compile("\\b(?:USA|(?i:United States))\\b");
     /** These show that a party is abroad, and the sender's address may be the foreign one. */
-    private static final Pattern FOREIGN_TO_US = Pattern.compile("\\b(?:VAT|GST|GSTIN|HST|ABN|IBAN|SWIFT|BIC|IVA|TVA)\\b");
+    private static final Pattern FOREIGN_TO_US = Pattern
+            .compile("\\b(?:VAT|GST|GSTIN|HST|ABN|IBAN|SWIFT|BIC|IVA|TVA)\\b");
 
     static UsualDateOrder of(List<Section> file) {
         long addresses = file.stream()

@@ -48,7 +48,8 @@ final class ValuePlaces {
         return onPage.or(() -> inXml)
                 .<Result>map(hit -> new Found(hit.section().place(hit.line(), hit.start(), hit.end()),
                         inXml.isEmpty() && hits.isOpenDate(value.terms())))
-                .orElseGet(() -> new Missing(hits.count(value.terms()) == 0 ? pictures.doubt(value) : Optional.empty()));
+                .orElseGet(
+                        () -> new Missing(hits.count(value.terms()) == 0 ? pictures.doubt(value) : Optional.empty()));
     }
 
     private Optional<Hits.Hit> onPage(AnswerValues.Value value, int copy) {

@@ -32,7 +32,8 @@ import java.util.function.Consumer;
  * @param question the task that asks the question, without items
  */
 record ExtractInput(ExtractRequest request, Path directory, TableItems items, Submission question)
-        implements Closeable {
+        implements
+            Closeable {
     private static final String LABEL = "swarm.claudeflow.io/extract";
 
     /**

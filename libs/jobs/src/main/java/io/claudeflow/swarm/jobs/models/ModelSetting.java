@@ -197,7 +197,8 @@ public record ModelSetting(KubeApi api) {
                             ? before.stream().filter(old -> ModelList.name(old).equals(ModelList.name(entry)))
                             : Stream.of(entry))
                     .toList();
-            patch.withObjectProperty("spec").set("languageModels", entries.isEmpty() ? null : patch.arrayNode().addAll(entries));
+            patch.withObjectProperty("spec")
+                    .set("languageModels", entries.isEmpty() ? null : patch.arrayNode().addAll(entries));
             var template = present.json().at(LLM);
             if (template.isObject() && ModelList.isSame(template, model)) {
                 var old = earlier.json().at(LLM);

@@ -35,7 +35,8 @@ public record ModelTrial(Caller caller, KubeApi api, KubeObject cluster, boolean
                     "the swarm has another key for this provider, which all its users share; leave the key empty");
         }
         try {
-            return check(new ModelConnection(caller, null, null, List.of()).write(api, cluster, List.of(wanted), false));
+            return check(
+                    new ModelConnection(caller, null, null, List.of()).write(api, cluster, List.of(wanted), false));
         } catch (SwarmException e) {
             setting.restore(cluster,
                     JsonNodeFactory.instance.objectNode().put("endpoint", endpoint).put("model", choice.model()));
@@ -52,7 +53,9 @@ public record ModelTrial(Caller caller, KubeApi api, KubeObject cluster, boolean
         if (names.isEmpty()) {
             var connected = rollout().await(TIMEOUT, caller.listener());
             Usage.require(connected.holds("LlmReady"),
-                    connected.condition("LlmReady").map(KubeObject.Condition::message).orElse("the model is not ready"));
+                    connected.condition("LlmReady")
+                            .map(KubeObject.Condition::message)
+                            .orElse("the model is not ready"));
             return new ModelList(connected).onlyDefault();
         }
         var problem = ModelCheck.problem(api, rollout().awaitGateway(TIMEOUT, caller.listener()), names.getFirst());

@@ -58,7 +58,8 @@ public final class ItemDocument {
     private static String shortened(String text) {
         return text.length() <= MAX_TEXT_CHARS
                 ? text
-                : text.substring(0, MAX_TEXT_CHARS) + "\n\n[The rest is too long to be shown. Open the original to read it.]";
+                : text.substring(0, MAX_TEXT_CHARS)
+                        + "\n\n[The rest is too long to be shown. Open the original to read it.]";
     }
 
     /** Returns a JPEG of a page, which is counted from 1. */

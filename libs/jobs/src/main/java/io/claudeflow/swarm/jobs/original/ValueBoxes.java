@@ -1,10 +1,12 @@
 package io.claudeflow.swarm.jobs.original;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import io.claudeflow.swarm.documents.page.Box;
 import io.claudeflow.swarm.documents.page.Page;
 import io.claudeflow.swarm.documents.source.Place;
 import io.claudeflow.swarm.jobs.corrections.Answers;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import java.util.Optional;
  * @param attachment the name of that file; empty: the item's own file
  */
 record ValueBoxes(JsonNode run, String attachment) {
-    /** By the JSON pointers of the values. A value that was not found gets the box of what its doubt quotes, or of its proposal. */
+    /** By the JSON pointers of the values. A value that was not found gets the box of what its doubt quotes, of its proposal, or of what a rule gives. */
     Map<String, Box> on(Page page) {
         var answer = Answers.read(run.path("result").asText());
         var boxes = new LinkedHashMap<String, Box>();
@@ -23,7 +25,9 @@ record ValueBoxes(JsonNode run, String attachment) {
             var box = facts.hasNonNull("match")
                     ? place(facts, page).flatMap(place -> page.boxOf(place, answer.at(pointer).asText()))
                     : page.boxOfDoubt(facts.path("doubt").asText())
-                            .or(() -> Optional.ofNullable(facts.get("proposal")).flatMap(page::boxOfValue));
+                            .or(() -> Optional.ofNullable(facts.get("proposal")).flatMap(page::boxOfValue))
+                            .or(() -> Optional.ofNullable(facts.path("computed").textValue())
+                                    .flatMap(amount -> page.boxOfValue(DecimalNode.valueOf(new BigDecimal(amount)))));
             box.ifPresent(found -> boxes.put(pointer, found));
         });
         return boxes;

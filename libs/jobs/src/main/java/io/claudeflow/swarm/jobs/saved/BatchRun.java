@@ -121,7 +121,9 @@ final class BatchRun {
             folder.change((present, log) -> {
                 if (present.phase == state.phase) {
                     present.phase = log.queued().isEmpty()
-                            ? present.phase == TableState.Phase.SAMPLING ? TableState.Phase.SAMPLED : TableState.Phase.IDLE
+                            ? present.phase == TableState.Phase.SAMPLING
+                                    ? TableState.Phase.SAMPLED
+                                    : TableState.Phase.IDLE
                             : spent ? TableState.Phase.BUDGET_SPENT : TableState.Phase.STOPPED;
                 }
             });
@@ -184,7 +186,8 @@ final class BatchRun {
     }
 
     /** Collects answers until the job has ended. Returns nothing if a person has asked for a stop before that. */
-    private Optional<ExtractOutcome.Ended> follow(JobRunner runner, JobSwarm swarm, String task, AnswerCollector answers)
+    private Optional<ExtractOutcome.Ended> follow(JobRunner runner, JobSwarm swarm, String task,
+            AnswerCollector answers)
             throws InterruptedException {
         if (isStopping()) {
             return Optional.empty();

@@ -81,7 +81,10 @@ final class FileDrop {
     /** The file comes before its line in the log, so a crash between the two leaves no document without its file. */
     private void store(String name, FileVersion document) throws IOException {
         var content = document.digest();
-        if (folder.read(log -> log.pathOf(content)).map(folder.documents()::resolve).filter(Files::exists).isPresent()) {
+        if (folder.read(log -> log.pathOf(content))
+                .map(folder.documents()::resolve)
+                .filter(Files::exists)
+                .isPresent()) {
             known++;
             return;
         }

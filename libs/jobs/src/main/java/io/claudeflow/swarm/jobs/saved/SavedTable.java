@@ -105,7 +105,8 @@ public final class SavedTable {
     public Rows rows(NamedTask task, Consumer<String> warnings) throws InterruptedException {
         var version = versionWithCorrections(task);
         var runs = folder.read(DocumentLog::runs);
-        var results = swarm.on(() -> ResultLoader.corrected(task, runs, swarm::memory, folder::text, warnings), "memory");
+        var results = swarm.on(() -> ResultLoader.corrected(task, runs, swarm::memory, folder::text, warnings),
+                "memory");
         var table = ResultTable.of(results);
         count = new Count(version, table.count(OutputTable.Lookup.TO_CHECK));
         return new Rows(results, table);
@@ -194,7 +195,8 @@ public final class SavedTable {
             boolean isSample = phase == TableState.Phase.SAMPLING;
             boolean hasNewLimit = maxCost != null && (state.maxCost == null || state.maxCost.compareTo(maxCost) != 0);
             // The swarm cancels a task that has been suspended for too long.
-            if (isSample || hasNewLimit || !state.task.isEmpty() && tasks().find(state.task).filter(TablePart::isCancelled).isPresent()) {
+            if (isSample || hasNewLimit
+                    || !state.task.isEmpty() && tasks().find(state.task).filter(TablePart::isCancelled).isPresent()) {
                 BatchRun.abandon(state, tasks());
             }
             if (maxCost != null || !EnumSet

@@ -61,7 +61,9 @@ public final class SavedTables {
                     one.table().resume();
                 }
             } catch (IOException | SwarmException e) {
-                caller.listener().warn("the table in " + root.resolve(one.folder().id()) + " cannot be opened: " + e.getMessage());
+                caller.listener()
+                        .warn("the table in " + root.resolve(one.folder().id()) + " cannot be opened: "
+                                + e.getMessage());
             }
         }
     }
@@ -150,7 +152,8 @@ public final class SavedTables {
     }
 
     private SwarmException unusable(IOException cause) {
-        return new SwarmException(ErrorCode.EXHAUSTED, "The tables in " + root + " cannot be used: " + cause.getMessage(),
+        return new SwarmException(ErrorCode.EXHAUSTED,
+                "The tables in " + root + " cannot be used: " + cause.getMessage(),
                 cause);
     }
 }

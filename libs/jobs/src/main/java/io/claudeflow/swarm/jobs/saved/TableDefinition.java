@@ -36,7 +36,9 @@ public record TableDefinition(@Nullable String name, @Nullable String fields, @N
                     "The columns and the instructions cannot change after the table has run. Begin a new table.");
             state.fields = newFields;
             state.prompt = newPrompt;
-            state.question = newFields.isEmpty() ? JsonNodeFactory.instance.objectNode() : question(newFields, newPrompt, caller);
+            state.question = newFields.isEmpty()
+                    ? JsonNodeFactory.instance.objectNode()
+                    : question(newFields, newPrompt, caller);
         }
         if (model == null || model.equals(String.join(", ", state.models))) {
             return asksAnew;

@@ -141,7 +141,11 @@ final class TableState {
         var request = ExtractRequest.ofRecord(question);
         var task = JsonNodeFactory.instance.objectNode();
         task.putObject("metadata").put("name", id).put("uid", id).put("namespace", cluster.namespace());
-        task.withObject("/spec").putArray("subtasks").addObject().put("name", Document.SUBTASK).set("answer", question.withObjectProperty("schema"));
+        task.withObject("/spec")
+                .putArray("subtasks")
+                .addObject()
+                .put("name", Document.SUBTASK)
+                .set("answer", question.withObjectProperty("schema"));
         Tasks.addAnnotations(task, Map.of(PersonName.ANNOTATION, person));
         Tasks.addAnnotations(task, new Explode(Objects.requireNonNullElse(request.explode(), "")).annotations());
         Tasks.addAnnotations(task,

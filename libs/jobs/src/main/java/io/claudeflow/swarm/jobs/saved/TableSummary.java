@@ -49,7 +49,8 @@ public record TableSummary(String id, String name, String fields, String prompt,
                 state, message, documents.size(), waiting, answered, failed, toCheck,
                 table.cost().brief().or(table.cost()::sum).orElse(""), projected, updated, budgetSpent,
                 folder.read(DocumentLog::isFixed),
-                Stream.concat(Stream.of(table.origin).filter(one -> !one.isEmpty()), table.ownTasks().stream()).toList());
+                Stream.concat(Stream.of(table.origin).filter(one -> !one.isEmpty()), table.ownTasks().stream())
+                        .toList());
     }
 
     private static String state(TableState.Phase phase, int waiting, int answered, int failed) {

@@ -72,7 +72,10 @@ final class TaskImport {
         state.name = source.substring(source.lastIndexOf('/') + 1);
         state.origin = task.name();
         state.prompt = step.path("task").asText();
-        state.fields = step.at("/answer/properties").propertyStream().map(Map.Entry::getKey).collect(Collectors.joining(", "));
+        state.fields = step.at("/answer/properties")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .collect(Collectors.joining(", "));
         state.models = task.texts("spec.languageModels");
         state.question.put("prompt", state.prompt)
                 .put("sources", task.json().at("/spec/each/sources").asBoolean())
@@ -81,7 +84,9 @@ final class TaskImport {
             state.question.put("explode", Explode.of(task).field());
         }
         // A workbook has the rules of the task's options, and those of earlier commands.
-        var rules = GivenRules.ofWorkbook(task).equals(TableRules.NONE) ? GivenRules.of(task) : GivenRules.ofWorkbook(task);
+        var rules = GivenRules.ofWorkbook(task).equals(TableRules.NONE)
+                ? GivenRules.of(task)
+                : GivenRules.ofWorkbook(task);
         rules.stated().forEach(state.question.putArray("rules")::add);
         rules.dropped().forEach(state.question.putArray("droppedRules")::add);
         return state;
@@ -92,7 +97,8 @@ final class TaskImport {
         List<JsonNode> rows;
         try (var memory = Services.memory(api, part.swarm())) {
             try {
-                rows = RunContents.read(memory, Objects.requireNonNull(part.resource()).json().at("/spec/inputs/0/upload").asText(),
+                rows = RunContents.read(memory,
+                        Objects.requireNonNull(part.resource()).json().at("/spec/inputs/0/upload").asText(),
                         files -> addDocuments(runs, files));
             } catch (FileNotFoundException evicted) {
                 RunContents.complete(part, runs, () -> memory);

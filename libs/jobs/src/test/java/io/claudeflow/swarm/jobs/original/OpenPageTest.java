@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 
 /** A wide photo of a receipt that lies on its side. Its total runs upwards in the left tenth. */
 class OpenPageTest implements Recognizer {
-    private static final RecognizedText TEXT = new RecognizedText(400, 200, 90, List.of(new RecognizedText.Piece("13.40",
-            0, List.of(new Point(0, 200), new Point(0, 100), new Point(40, 100), new Point(40, 200)))));
+    private static final RecognizedText TEXT = new RecognizedText(400, 200, 90,
+            List.of(new RecognizedText.Piece("13.40",
+                    0, List.of(new Point(0, 200), new Point(0, 100), new Point(40, 100), new Point(40, 200)))));
 
     private final OpenDocuments open = new OpenDocuments(this);
     private final Original photo;
@@ -37,6 +38,7 @@ class OpenPageTest implements Recognizer {
             {"result": "{\\"total\\": 13.4, \\"paid\\": 18.4, \\"tip\\": 1}", "sources": {"values": {
               "/total": {"found": true, "line": 1, "match": "13.40"},
               "/paid": {"found": false, "doubt": "the picture seems to say 13.40"},
+              "/sum": {"found": false, "doubt": "the rule gives 13.4", "computed": "13.4"},
               "/tip": {"found": true, "file": "other.pdf", "line": 1, "match": "13.40"}}}}
             """.getBytes(StandardCharsets.UTF_8));
     private boolean isKept;
@@ -82,7 +84,7 @@ class OpenPageTest implements Recognizer {
 
         assertFalse(isShownWide());
         assertEquals(new Box(0, 0, 0.5, 0.1), total());
-        assertEquals(Set.of("/total", "/paid"), page().words(run).values().keySet());
+        assertEquals(Set.of("/total", "/paid", "/sum"), page().words(run).values().keySet());
         assertEquals(0, recognitions);
     }
 

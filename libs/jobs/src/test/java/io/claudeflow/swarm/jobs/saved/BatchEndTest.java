@@ -51,7 +51,8 @@ class BatchEndTest {
         assertEquals(TableState.Phase.STOPPED, state.phase);
 
         assertEquals(List.of("b"),
-                end("{'phase':'Failed'}", DAMAGED, NOT_RUN, json("{'item':'d','phase':'Failed','spentBudget':'TaskCost'}")));
+                end("{'phase':'Failed'}", DAMAGED, NOT_RUN,
+                        json("{'item':'d','phase':'Failed','spentBudget':'TaskCost'}")));
         assertEquals(TableState.Phase.BUDGET_SPENT, state.phase);
     }
 
@@ -60,11 +61,13 @@ class BatchEndTest {
         assertEquals(List.of(), end("{'phase':'Failed','codes':['KeyRefused']}", DAMAGED, NOT_RUN));
         assertTrue(state.failure.contains("refused the key"));
 
-        assertEquals(List.of(), end("{'phase':'Failed'}", json("{'item':'d','phase':'Failed','spentBudget':'SwarmTokens'}")));
+        assertEquals(List.of(),
+                end("{'phase':'Failed'}", json("{'item':'d','phase':'Failed','spentBudget':'SwarmTokens'}")));
         assertTrue(state.failure.contains("whole swarm"));
 
         assertEquals(List.of(), end("{'phase':'Failed','message':'no agent'}"));
-        assertEquals(List.of(TableState.Phase.FAILED, "No document was read: no agent"), List.of(state.phase, state.failure));
+        assertEquals(List.of(TableState.Phase.FAILED, "No document was read: no agent"),
+                List.of(state.phase, state.failure));
     }
 
     @Test

@@ -48,7 +48,10 @@ class FileDropTest {
 
     /** Reads the folder as another process would. */
     private List<String> paths() {
-        return new TableFolder(root.resolve("table")).read(DocumentLog::documents).stream().map(Document::path).toList();
+        return new TableFolder(root.resolve("table")).read(DocumentLog::documents)
+                .stream()
+                .map(Document::path)
+                .toList();
     }
 
     private List<Path> files(Path below) throws IOException {
@@ -75,10 +78,12 @@ class FileDropTest {
             assertEquals(1, drop(name, name).added(), name);
         }
 
-        assertEquals(List.of("a/b.txt", "document", "etc/absolute.txt", "new_line.txt", "up.txt", "windows.txt"), paths());
+        assertEquals(List.of("a/b.txt", "document", "etc/absolute.txt", "new_line.txt", "up.txt", "windows.txt"),
+                paths());
         assertEquals(6, files(folder.documents()).size());
         assertEquals("../../up.txt", Files.readString(folder.documents().resolve("up.txt")));
-        assertEquals(PosixFilePermissions.fromString("rwx------"), Files.getPosixFilePermissions(root.resolve("table")));
+        assertEquals(PosixFilePermissions.fromString("rwx------"),
+                Files.getPosixFilePermissions(root.resolve("table")));
     }
 
     @Test
@@ -91,7 +96,8 @@ class FileDropTest {
         drop("may", "six");
 
         assertEquals(new Dropped(0, 1, List.of()), drop("other.txt", "two"));
-        assertEquals(List.of("SCAN (3).txt", "may (2)", "may/a.txt", "scan (2).txt", "scan (4).txt/below.txt", "scan.txt"),
+        assertEquals(
+                List.of("SCAN (3).txt", "may (2)", "may/a.txt", "scan (2).txt", "scan (4).txt/below.txt", "scan.txt"),
                 paths());
         assertEquals("one", Files.readString(folder.documents().resolve("scan.txt")));
     }
@@ -133,7 +139,7 @@ class FileDropTest {
     @Test
     void aFileBeyondALimitOrOneThatBreaksOffLeavesNothing() throws IOException {
         limits = new DropLimits(10, 1_000, 2, 12);
-        var breaking = new SequenceInputStream(new ByteArrayInputStream(new byte[] {'a'}), new InputStream() {
+        var breaking = new SequenceInputStream(new ByteArrayInputStream(new byte[]{'a'}), new InputStream() {
             @Override
             public int read() throws IOException {
                 throw new IOException("the connection was closed");
@@ -141,7 +147,8 @@ class FileDropTest {
         });
         drop("a.txt", "0123456789");
 
-        assertEquals(ErrorCode.TOO_LARGE, assertThrows(SwarmException.class, () -> drop("b.txt", "0123456789x")).code());
+        assertEquals(ErrorCode.TOO_LARGE,
+                assertThrows(SwarmException.class, () -> drop("b.txt", "0123456789x")).code());
         assertEquals(ErrorCode.TOO_LARGE, assertThrows(SwarmException.class, () -> drop("b.txt", "abc")).code());
         assertThrows(SwarmException.class, () -> FileDrop.add(folder, limits, "b.txt", breaking));
         drop("c.txt", "c");

@@ -44,7 +44,8 @@ class TableFolderTest {
     }
 
     @Test
-    void theRowsOfAllBatchesAreCheckedWithTheSavedTextsAndWithoutASwarm() throws InterruptedException, URISyntaxException {
+    void theRowsOfAllBatchesAreCheckedWithTheSavedTextsAndWithoutASwarm()
+            throws InterruptedException, URISyntaxException {
         var folder = new TableFolder(goldenPath());
         var task = folder.state().asTask("id", new KubeObject(JsonNodeFactory.instance.objectNode()), "ada");
 
@@ -61,13 +62,15 @@ class TableFolderTest {
     void onlyAnotherQuestionOrModelCountsAsAChange() {
         var state = new TableState();
         assertFalse(new TableDefinition("May", "", "", "").applyTo(state, false, CALLER));
-        assertTrue(new TableDefinition(null, "payer, lines[](amount:number)", null, null).applyTo(state, false, CALLER));
+        assertTrue(
+                new TableDefinition(null, "payer, lines[](amount:number)", null, null).applyTo(state, false, CALLER));
         assertEquals("lines", ExtractRequest.ofRecord(state.question).explode());
 
         assertFalse(new TableDefinition("June", "payer, lines[](amount:number) ", "", "").applyTo(state, true, CALLER));
         assertTrue(new TableDefinition(null, null, null, "large").applyTo(state, true, CALLER));
         assertEquals(List.of("June", List.of("large")), List.of(state.name, state.models));
-        assertThrows(SwarmException.class, () -> new TableDefinition(null, "due", null, null).applyTo(state, true, CALLER));
+        assertThrows(SwarmException.class,
+                () -> new TableDefinition(null, "due", null, null).applyTo(state, true, CALLER));
     }
 
     @Test

@@ -28,7 +28,8 @@ public record UsageCost(String model, @Nullable BigDecimal amount, CostBasis bas
 
     /** Such as "about $0.25", or "at least $0.25" if some calls had no price, for a cell of a table. */
     public Optional<String> brief() {
-        return Optional.ofNullable(amount).map(known -> Costs.approximate(known, basis))
+        return Optional.ofNullable(amount)
+                .map(known -> Costs.approximate(known, basis))
                 .or(() -> pricedPart().map(UsageCost::atLeast));
     }
 

@@ -43,7 +43,8 @@ public record Sample(int size, int total) {
     /** Returns a text such as "about $4.20" for that multiple of a cost; empty if a call had no price. */
     public static Optional<String> cost(UsageCost measured, double factor) {
         return Optional.ofNullable(measured.amount())
-                .map(amount -> "about " + Costs.amount(new BigDecimal(factor * amount.doubleValue(), new MathContext(2)),
-                        measured.basis().currency()));
+                .map(amount -> "about "
+                        + Costs.amount(new BigDecimal(factor * amount.doubleValue(), new MathContext(2)),
+                                measured.basis().currency()));
     }
 }

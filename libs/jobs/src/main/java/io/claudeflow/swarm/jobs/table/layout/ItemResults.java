@@ -34,7 +34,8 @@ public record ItemResults(List<JsonNode> runs, Map<String, String> columns, bool
     /** For runs whose sums have not been checked. */
     public ItemResults(List<JsonNode> runs, Map<String, String> columns, boolean semicolons, boolean jsonAnswers,
             Map<String, String> typedRows, Map<String, JsonNode> schemas, Explode explode) {
-        this(runs, columns, semicolons, jsonAnswers, typedRows, schemas, explode, SumMarks.NONE, StoredTexts.Saved.NONE);
+        this(runs, columns, semicolons, jsonAnswers, typedRows, schemas, explode, SumMarks.NONE,
+                StoredTexts.Saved.NONE);
     }
 
     /** For runs that have one row each, and no schema. */

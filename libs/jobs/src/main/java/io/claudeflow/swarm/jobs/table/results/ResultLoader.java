@@ -52,7 +52,8 @@ public final class ResultLoader {
     }
 
     /** Completes the runs in place, and returns them as the model has answered. */
-    public static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories, Consumer<String> warnings)
+    public static ItemResults uncorrected(NamedTask task, List<JsonNode> runs, LazyMemory memories,
+            Consumer<String> warnings)
             throws InterruptedException {
         var results = completed(task, runs, memories, warnings);
         UnreadMarks.add(runs, !results.schemas().isEmpty());
