@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.claudeflow.swarm.client.caller.Caller;
 import io.claudeflow.swarm.client.caller.Listener;
+import io.claudeflow.swarm.jobs.models.ModelOffers;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +40,17 @@ class ModelFormTest {
         assertNull(offered.model().endpoint());
         assertNull(keyOf(form(Map.of("provider", "openai", "model", "m"))));
         assertEquals("sk-typed", keyOf(form(Map.of("address", ADDRESS, "model", "m", "key", " sk-typed\n"))));
+    }
+
+    @Test
+    void theLabelOfAnOfferHasNoKeyOfItsAddress() {
+        for (var address : List.of(ADDRESS + "?key=sk-environment", ADDRESS.replace("//", "//me:sk-environment@"))) {
+            var console = Caller.of(Listener.SILENT, Map.of("OPENAI_BASE_URL", address), Path.of("/"));
+            var offer = ModelOffers.of(console).getFirst();
+
+            assertEquals(ADDRESS, offer.label());
+            assertEquals(address, offer.endpoint());
+        }
     }
 
     @Test

@@ -51,7 +51,9 @@ public final class ModelOffers {
                     .filter(variable -> caller.variable(variable) != null)
                     .orElse(null);
             if (name.equals("openai") && server != null) {
-                offers.add(new Offer(server + (key == null ? "" : ", with " + key), "", server, key));
+                // The console sends the label to the browser, and a password or a query may hold a key.
+                var shown = server.replaceFirst("\\?.*", "").replaceFirst("//[^/]*@", "//");
+                offers.add(new Offer(shown + (key == null ? "" : ", with " + key), "", server, key));
             } else if (key != null) {
                 offers.add(new Offer(name + ", with " + key + " (paid)", name + "/", null, null));
             }
