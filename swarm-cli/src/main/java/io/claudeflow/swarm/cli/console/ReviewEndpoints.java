@@ -7,6 +7,7 @@ import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.tables.table.OutputTable.Origin;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -67,7 +68,7 @@ final class ReviewEndpoints {
         var loaded = call.body().path("action").asText().equals("unconfirm")
                 ? tables.load(call)
                 : tables.loadWithAnyCorrections(call);
-        var own = origin(loaded, call.body().path("item").asText());
+        var own = edited(loaded, call.body().path("item").asText(), call.body().path("digest").asText());
         // The store has to know the first of several documents with the same content.
         var positions = loaded.table()
                 .origins()
@@ -85,6 +86,18 @@ final class ReviewEndpoints {
         var _ = swarm.on(() -> TaskCorrections.store(loaded.task(), results.with(runs, results.typedRows()), edits,
                 swarm.memory(), swarm.api().person(), warnings::add), "memory");
         return Map.of("warning", String.join("; ", warnings));
+    }
+
+    /** Several subtasks can have the same item, so the digest tells which of their answers the person has seen. */
+    static Origin edited(LoadedTables.Loaded loaded, String item, String digest) {
+        var tried = new HashSet<Integer>();
+        for (var origin : loaded.table().origins()) {
+            if (origin.item().equals(item) && tried.add(origin.run())
+                    && ItemAnswer.of(loaded.results(), origin.run()).digest().equals(digest)) {
+                return origin;
+            }
+        }
+        return origin(loaded, item);
     }
 
     private static Origin origin(LoadedTables.Loaded loaded, String item) {

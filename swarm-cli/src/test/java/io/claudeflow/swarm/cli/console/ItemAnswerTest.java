@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.client.task.NamedTask;
 import io.claudeflow.swarm.jobs.corrections.Answers;
 import io.claudeflow.swarm.jobs.corrections.Edit;
 import io.claudeflow.swarm.jobs.table.answers.Explode;
@@ -69,6 +71,17 @@ class ItemAnswerTest {
         assertEquals(List.of(new Edit.Correct(0, "/total", NullNode.getInstance())), edits("set", "", "/total"));
         assertEquals(List.of(new Edit.Correct(0, "/days/0", json("'2030-02-01'"))),
                 edits("set", "1.2.2030", "/days/0"));
+    }
+
+    @Test
+    void anEditReachesTheSecondSubtaskOfAnItem() {
+        var both = results.with(List.of(run, run.deepCopy().put("subtask", "other").put("result", "{\"tax\": 1}")),
+                Map.of());
+        var task = new NamedTask("t", null, new KubeObject(JsonNodeFactory.instance.objectNode()));
+        var loaded = new LoadedTables.Loaded(task, "", both, ResultTable.of(both), List.of(), "", null);
+
+        assertEquals(1, ReviewEndpoints.edited(loaded, "a.pdf", ItemAnswer.of(both, 1).digest()).run());
+        assertEquals(0, ReviewEndpoints.edited(loaded, "a.pdf", answer().digest()).run());
     }
 
     @Test
