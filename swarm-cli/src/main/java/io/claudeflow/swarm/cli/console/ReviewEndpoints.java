@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
+import io.claudeflow.swarm.jobs.table.layout.ReviewMark;
 import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;

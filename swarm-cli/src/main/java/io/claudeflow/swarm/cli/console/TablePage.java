@@ -2,6 +2,7 @@ package io.claudeflow.swarm.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.jobs.table.layout.ReviewMark;
 import io.claudeflow.swarm.tables.table.OutputTable;
 import io.claudeflow.swarm.tables.table.OutputTable.Lookup;
 import java.util.ArrayList;

@@ -16,6 +16,7 @@ import io.claudeflow.swarm.jobs.corrections.Edit;
 import io.claudeflow.swarm.jobs.table.answers.Explode;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.layout.ResultTable;
+import io.claudeflow.swarm.jobs.table.layout.ReviewMark;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import java.util.List;
 import java.util.Map;

@@ -13,6 +13,7 @@ import io.claudeflow.swarm.jobs.submit.ModelRequest;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.jobs.table.layout.ResultTable;
+import io.claudeflow.swarm.jobs.table.layout.ReviewMark;
 import io.claudeflow.swarm.jobs.table.results.ResultLoader;
 import io.claudeflow.swarm.jobs.table.results.TaskCorrections;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -54,7 +55,7 @@ public final class SavedTable {
         this.swarm = swarm;
     }
 
-    /** Also takes over the table if it runs, and its console has ended. While the swarm is away, the rows to check are the last that were counted. */
+    /** Also takes over the table if it runs, and its console has ended. While the swarm is away, the marks are the last that were counted. */
     public TableSummary summary() throws InterruptedException {
         resume();
         var batch = running;
@@ -108,7 +109,7 @@ public final class SavedTable {
         var results = swarm.on(() -> ResultLoader.corrected(task, runs, swarm::memory, folder::text, warnings),
                 "memory");
         var table = ResultTable.of(results);
-        count = new Count(version, table.count(OutputTable.Lookup.TO_CHECK));
+        count = new Count(version, ReviewMark.all(results, table).size());
         return new Rows(results, table);
     }
 

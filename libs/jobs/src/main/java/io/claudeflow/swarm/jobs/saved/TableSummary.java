@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * What a page shows of a saved table beside its rows. The texts are for people.
  *
  * @param state {@code draft}, {@code sampling}, {@code sampled}, {@code running}, {@code stopped}, {@code failed} or {@code done}
- * @param toCheck the rows to check, after the corrections
+ * @param toCheck the marks that the review shows, after the corrections
  * @param cost what all batches have cost; empty: no call had a price
  * @param projectedCost what the waiting documents would cost; empty: that is not known
  * @param updated in RFC 3339

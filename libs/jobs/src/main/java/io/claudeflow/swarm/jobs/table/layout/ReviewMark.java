@@ -1,7 +1,6 @@
-package io.claudeflow.swarm.cli.console;
+package io.claudeflow.swarm.jobs.table.layout;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.claudeflow.swarm.jobs.table.layout.ItemResults;
 import io.claudeflow.swarm.tables.table.OutputTable;
 import io.claudeflow.swarm.tables.table.OutputTable.Lookup;
 import java.util.ArrayList;
@@ -13,9 +12,9 @@ import java.util.List;
  * @param position the item's position among the runs
  * @param pointer the JSON pointer of the value; empty: the mark is about the whole item
  */
-record ReviewMark(int position, String item, String pointer) {
+public record ReviewMark(int position, String item, String pointer) {
     /** Returns the marks in the order of the table. That of a whole item comes after those of its values, because its confirmation covers them. */
-    static List<ReviewMark> all(ItemResults results, OutputTable table) {
+    public static List<ReviewMark> all(ItemResults results, OutputTable table) {
         return table.origins()
                 .stream()
                 .filter(origin -> origin.lookup() == Lookup.TO_CHECK && !origin.failed())
