@@ -170,6 +170,14 @@ class ItemAnswerTest {
         assertEquals(List.of("007"), clicked("/code", "No. 007 of 12", "007"));
     }
 
+    @Test
+    void aClickedAmountIsNotSilentlyJoinedWithTheQuantityBeforeIt() {
+        assertEquals(List.of("2997.39", "997.39"), clicked("/total", "Paper 2 997,39", "997,39"));
+        assertEquals(List.of("2997.39", "2"), clicked("/total", "Paper 2 997,39", "2"));
+        assertEquals(List.of("2997.39"), clicked("/total", "Total 2 997,39", "2 997,39"));
+        assertEquals(List.of("13.40"), clicked("/total", "13.40", "40"));
+    }
+
     private List<String> clicked(String pointer, String line, String word) {
         return answer().input(pointer).readings(line, line.indexOf(word), line.indexOf(word) + word.length());
     }

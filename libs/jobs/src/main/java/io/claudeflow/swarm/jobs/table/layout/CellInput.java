@@ -108,14 +108,26 @@ public final class CellInput {
         var readings = switch (type()) {
             case "date" ->
                 Readings.of(line, true).dates().stream().filter(overlaps).map(one -> one.value().toString());
-            case "number", "integer" -> Readings.of(line, false)
-                    .numbers()
-                    .stream()
-                    .filter(overlaps)
-                    .map(one -> asWritten(one.value(), line.substring(one.start(), one.end())));
+            case "number", "integer" -> Stream.concat(numbers(line, overlaps), numbersOfWords(line, start, end));
             default -> Stream.of(line.substring(start, end).strip());
         };
         return readings.distinct().toList();
+    }
+
+    /** A blank may separate thousands or two columns, so the words of the range are also read without their neighbours. */
+    private static Stream<String> numbersOfWords(String line, int start, int end) {
+        int next = line.indexOf(' ', end);
+        int first = line.lastIndexOf(' ', start) + 1;
+        return numbers(line.substring(Math.min(first, end), next < 0 ? line.length() : next),
+                one -> first + one.start() < end && first + one.end() > start);
+    }
+
+    private static Stream<String> numbers(String text, Predicate<Readings.Reading<?>> isWanted) {
+        return Readings.of(text, false)
+                .numbers()
+                .stream()
+                .filter(isWanted)
+                .map(one -> asWritten(one.value(), text.substring(one.start(), one.end())));
     }
 
     private static String asWritten(BigDecimal number, String written) {
