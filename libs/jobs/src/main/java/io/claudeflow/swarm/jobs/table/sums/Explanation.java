@@ -80,6 +80,16 @@ final class Explanation {
         return sums.isEmpty() ? explainsFields(check, outcome) : explainsSum(check, outcome, operands);
     }
 
+    /**
+     * Whether the document has the given result and lacks the computed one, so that a term is probably wrong or missing. The sum of a list has to
+     * stand in a line for a sum, because that of a single element is also the element's amount.
+     */
+    boolean supportsGivenResult(RuleCheck check, Outcome outcome) {
+        var computed = outcome.computed().value();
+        return !linesWith(outcome.given().value()).isEmpty()
+                && (check.rule().all(Sum.class).isEmpty() ? linesWith(computed) : summariesWith(computed)).isEmpty();
+    }
+
     /** Many countries round cash to five cents, with or without saying so. Any other rounding has to be printed, but may stand anywhere. */
     private boolean isCashRounding(BigDecimal difference, BigDecimal result) {
         if (result.remainder(CASH_STEP).signum() == 0 && difference.add(difference).compareTo(CASH_STEP) <= 0) {

@@ -33,7 +33,8 @@ public final class TableSums {
      *
      * @param pointers the JSON pointers of the rule's values outside of sums, beginning with its result
      * @param reason names the rule and both amounts
-     * @param computed the amount that the rule gives, by the JSON pointer of its result; empty if the result is no single value
+     * @param computed the amount that the rule gives, by the JSON pointer of its result; empty if the result is no single value, or if the
+     *        document suggests that a term is wrong instead
      */
     public record Breach(List<String> pointers, String reason, Map<String, String> computed) {}
 
@@ -134,7 +135,8 @@ public final class TableSums {
         var breaches = new ArrayList<Breach>();
         for (var record : Figures.of(answer, hasRecords, new NumberFields())) {
             for (var check : stated) {
-                unexplained(check, record, explanation).forEach(outcome -> breaches.add(breach(check, outcome)));
+                unexplained(check, record, explanation)
+                        .forEach(outcome -> breaches.add(breach(check, outcome, explanation)));
             }
             // Nobody has said that a found rule is meant strictly, so it allows for more.
             for (var rule : found) {
@@ -145,7 +147,7 @@ public final class TableSums {
                         .filter(outcome -> !variants.accept(outcome, explanation)
                                 && !explanation.showsIncludedTerms(check, outcome)
                                 && !(isBacked && explanation.showsReducedPrice(check, outcome)))
-                        .forEach(outcome -> breaches.add(breach(check, outcome)));
+                        .forEach(outcome -> breaches.add(breach(check, outcome, explanation)));
             }
         }
         return breaches;
@@ -183,7 +185,7 @@ public final class TableSums {
                 .anyMatch(other -> other.in(record).stream().anyMatch(Outcome::holds));
     }
 
-    private static Breach breach(RuleCheck check, Outcome outcome) {
+    private static Breach breach(RuleCheck check, Outcome outcome, Explanation explanation) {
         var pointers = Stream.concat(check.result().stream(), check.rule().all(Field.class).stream())
                 .filter(field -> outcome.figures().value(field.name()) != null)
                 .flatMap(field -> outcome.figures().pointer(field.name()).stream())
@@ -195,6 +197,7 @@ public final class TableSums {
                         + check.result().map(Field::name).orElse("its right side") + " is "
                         + outcome.given().text(whole),
                 check.result()
+                        .filter(_ -> !explanation.supportsGivenResult(check, outcome))
                         .flatMap(field -> outcome.figures().pointer(field.name()))
                         .map(pointer -> Map.of(pointer, outcome.computed().text(whole)))
                         .orElse(Map.of()));

@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -71,6 +72,23 @@ class TableSumsTest {
         sums.choose(stated(rule), TableRules.NONE, false);
         assertEquals(List.of(rule), sums.applied().stated());
         return sums.breaches(json(answer), text);
+    }
+
+    @Test
+    void aResultThatTheDocumentHasIsNotReplacedByOneThatItLacks() {
+        var text = "Paper 910.00\nInk 40.00\nSubtotal 950.00\nVAT 190.00\nTotal 1140.00\n";
+
+        assertEquals(Map.of(), computed(LINES, "{'lines': [], 'net': 950}", text));
+        assertEquals(Map.of(), computed(LINES, "{'lines': [{'amount': 910}], 'net': 950}", text));
+        assertEquals(Map.of(), computed(NET_AND_TAX, "{'net': 950, 'tax': 19, 'total': 1140}", text));
+        assertEquals(Map.of("/total", "1140"), computed(NET_AND_TAX, "{'net': 950, 'tax': 190, 'total': 950}", text));
+        assertEquals(Map.of("/total", "1140"), computed(NET_AND_TAX, "{'net': 950, 'tax': 190, 'total': 7}", ""));
+        assertEquals(Map.of("/net", "950"),
+                computed(LINES, "{'lines': [{'amount': 910}, {'amount': 40}], 'net': 190}", text));
+    }
+
+    private static Map<String, String> computed(String rule, String answer, String text) {
+        return breaches(rule, answer, text).getFirst().computed();
     }
 
     @Test
