@@ -2,9 +2,12 @@ package io.claudeflow.swarm.cli.console;
 
 import io.claudeflow.swarm.api.v1alpha1.task.JobLabel;
 import io.claudeflow.swarm.client.caller.Line;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.connection.SwarmConnection;
 import io.claudeflow.swarm.client.http.PercentEncoding;
 import io.claudeflow.swarm.client.task.Jobs;
+import io.claudeflow.swarm.jobs.saved.Document;
+import io.claudeflow.swarm.jobs.saved.SavedTable;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
@@ -38,6 +41,12 @@ final class TableEndpoints {
                 .orElseThrow(() -> new SwarmException(ErrorCode.INVALID, "format: has to be csv, xlsx or jsonl"));
         var loaded = tables.load(call);
         var warnings = new ArrayList<>(loaded.warnings());
+        if (loaded.saved() instanceof SavedTable saved) {
+            long waiting = saved.documents().stream().filter(Document::waits).count();
+            if (waiting > 0) {
+                warnings.add("the table still has " + Phrases.counted(waiting, "unread document"));
+            }
+        }
         var bytes = new ByteArrayOutputStream();
         try {
             format.write(loaded.table(), bytes, warnings::add);
