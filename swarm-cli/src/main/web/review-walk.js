@@ -15,6 +15,7 @@ export class ReviewWalk {
   /** Counts the selections. */ steps = 0;
   /** The marks that the person has left, the latest last. @type {Mark[]} */ trail = [];
   /** The edit that undoes each edit, the latest last. @type {{ mark: Mark, edit: Edit }[]} */ undos = [];
+  /** The items that the person has taken out of the table, which the server's last list may still have. @type {Set<string>} */ #removed = new Set();
   #input;
 
   /** @param {string} path @param {ValueInput} input has the selected cell */
@@ -36,7 +37,7 @@ export class ReviewWalk {
       const mark = { position, item, pointer };
       if ((refusal || state === 'to-check') && isOpen(mark, '') && !marks.some(other => same(mark, other))) marks.push(mark);
     }
-    return marks.sort((one, other) => one.position - other.position || Number(!one.pointer) - Number(!other.pointer));
+    return marks.filter(({ item }) => !this.#removed.has(item)).sort((one, other) => one.position - other.position || Number(!one.pointer) - Number(!other.pointer));
   }
 
   /** The other marks in the order in which the person reaches them. After the last one of the table come those that were skipped. @param {Mark[]} marks */
@@ -67,6 +68,16 @@ export class ReviewWalk {
     const { cell } = this.#input;
     if (cell && !same(cell, next)) this.trail.push(cell);
     this.select(next, whyUnsaved);
+  }
+
+  /** Goes on after a document has been taken out of the table. @param {string} item */
+  forget(item) {
+    this.#removed.add(item);
+    this.trail = this.trail.filter(mark => mark.item !== item);
+    this.undos = this.undos.filter(({ mark }) => mark.item !== item);
+    if (this.#input.cell?.item !== item) return;
+    this.#input.reset();
+    this.select(this.following(this.marks)[0]);
   }
 
   back() {

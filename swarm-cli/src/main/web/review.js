@@ -9,9 +9,9 @@ import { PageViewer } from './review-page.js';
 import { NOW, ReviewRequests, SOON } from './review-requests.js';
 import { labelOf, pageOf, reasonOf, shownValue, valuesView } from './review-values.js';
 import { ReviewWalk } from './review-walk.js';
-import { editsSince, progressOfSaves, versionOfCorrections } from './saves.js';
+import { allSaved, editsSince, progressOfSaves, versionOfCorrections } from './saves.js';
 import { ValueInput, savesView } from './value-input.js';
-import { counted, sentence, verdict } from './widgets.js';
+import { counted, report, sentence, verdict } from './widgets.js';
 
 const PREFETCHED_MARKS = 4;
 /** A table that is still running gets further marks. In milliseconds. */
@@ -248,7 +248,16 @@ function actionsView(cell, value) {
   const label = cell?.pointer === '' ? 'Accept with all its values' : input.isChanged ? 'Save' : 'Confirm';
   return html`<p class="actions">
     <button class="primary" ?disabled=${!viewer.showing} @click=${click(false)}>${label}</button>
-    ${typeof value?.proposal === 'string' ? html`<button ?disabled=${!viewer.showing} @click=${click(true)}>Use ${value.proposal}</button>` : nothing}</p>`;
+    ${typeof value?.proposal === 'string' ? html`<button ?disabled=${!viewer.showing} @click=${click(true)}>Use ${value.proposal}</button>` : nothing}
+    ${cell?.pointer === '' && cell.path.startsWith('tables/') ? html`<button class="danger" @click=${() => remove(cell)}>Remove from the table</button>` : nothing}</p>`;
+}
+
+/** @param {Cell} cell */
+async function remove({ path, item }) {
+  if (!confirm(`Remove ${item} and its rows from the table? Your own file stays where it is.`)) return;
+  const removal = allSaved(path).then(() => send('DELETE', `${path}/documents?${new URLSearchParams({ path: item })}`));
+  if (await report(removal, 'The document is removed.')) walk?.forget(item);
+  draw();
 }
 
 /** Leads to the first typed text that is not saved, which may be many documents back. @param {ReviewWalk} walk */

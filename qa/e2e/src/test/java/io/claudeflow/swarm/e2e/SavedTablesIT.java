@@ -202,6 +202,10 @@ class SavedTablesIT {
 
         correct(table, "wrong-sum.txt", "/total", "770");
         assertEquals(1, console.get(table).path("toCheck").asInt());
+
+        assertEquals(200, console.send("DELETE", table + "/documents?path=a-reminder.txt", "").statusCode());
+        assertEquals(List.of("21", "0"), fields(console.get(table), "answered", "toCheck"));
+        assertTrue(csv(table).stream().noneMatch(line -> line.startsWith("a-reminder")));
     }
 
     @Test

@@ -135,13 +135,12 @@ public final class SavedTable {
         return FileDrop.add(folder, DropLimits.DEFAULT, name, bytes);
     }
 
-    /** Removes a document that has no answer. */
+    /** Removes a document with its rows, for example a second copy of an invoice. */
     public void remove(String path) {
         folder.change((state, log) -> {
-            var document = log.find(path)
-                    .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND, "The table has no such document."));
-            Usage.require(document.progress() != Document.Progress.ANSWERED,
-                    "This document has its row already, so it stays in the table.");
+            if (log.find(path).isEmpty()) {
+                throw new SwarmException(ErrorCode.NOT_FOUND, "The table has no such document.");
+            }
             if (log.queued().contains(path)) {
                 requireStopped(state);
                 BatchRun.abandon(state, tasks());
