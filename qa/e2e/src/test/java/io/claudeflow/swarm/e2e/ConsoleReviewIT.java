@@ -216,7 +216,8 @@ class ConsoleReviewIT {
         browser.press(Browser.ENTER);
         browser.shows("Nothing is left to check");
         browser.click("Undo");
-        browser.shows("1 mark left", "The file has the same content");
+        // A confirmation belongs to the content, so the undoing opens the mark of the original again too.
+        browser.shows("2 marks left", "The whole document");
         untilVisible(browser, "c.txt");
         browser.press(Browser.ENTER);
         browser.shows("Nothing is left to check");
