@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,8 @@ class AgreementIT {
                 swarm decision watch "$id"
                 """).ok();
         assertTrue(said.out().lines().toList().getLast().equals("blue"), said::out);
-        var counted = MeshPods.of(swarm, "component=hivemind").sum("swarm_consensus_decisions_total");
-        assertTrue(counted >= 1, "decisions counted: " + counted);
+        Awaitility.await("the count of decisions")
+                .until(() -> MeshPods.of(swarm, "component=hivemind").sum("swarm_consensus_decisions_total"),
+                        counted -> counted >= 1);
     }
 }
