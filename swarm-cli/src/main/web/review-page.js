@@ -76,7 +76,7 @@ export class PageViewer {
   /** Call it after each drawing. @param {HTMLElement} root */
   scrollToValue(root) {
     const paper = root.querySelector('.paper');
-    const wanted = `${this.showing} ${this.#zoom} ${this.#wanted}`;
+    const wanted = `${this.showing} ${this.#zoom} ${this.#wanted} ${paper?.clientWidth}`;
     if (!paper || wanted === this.#scrolledTo) return;
     this.#scrolledTo = wanted;
     const box = paper.querySelector('.selected, .proposed')?.getBoundingClientRect();

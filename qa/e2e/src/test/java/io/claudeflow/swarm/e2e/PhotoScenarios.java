@@ -151,6 +151,30 @@ abstract class PhotoScenarios {
 
     @Tag("thorough")
     @Test
+    void aPhotoThatIsDroppedOnTheConsoleIsMarkedAndCorrected() throws IOException {
+        var photo = answered("dropped.jpg", "Hazel Bakery", "78.4");
+        receipt("Hazel Bakery", "73.40").writePhoto(photo, 0);
+
+        terminal.ok("photo='" + photo + "'\n" + RunningConsole.reading("")
+                + """
+                        api() { curl -sS --fail-with-body -H "$auth" "$url/api/$1" "${@:2}"; }
+                        table=tables/$(api tables -d '{"name": "Receipts", "fields": "seller, total:number"}' | jq -r .id)
+                        item=in/dropped.jpg
+                        api "$table/documents?path=$item" -T "$photo" > /dev/null
+                        api $table/run -d '{}' > /dev/null
+                        while api $table | jq -e '.state == "running"' > /dev/null; do sleep 0.5; done
+                        echo "marks: $(api $table | jq .toCheck)"
+                        echo "box: $(api "$table/document/words?item=$item&page=1" | jq '.values["/total"].width > 0')"
+                        api "$table/review/item?item=$item" | jq --arg item $item '{$item, digest, action: "set", pointers: ["/total"],
+                          value: (.values[] | select(.pointer == "/total").proposal)}' | api $table/corrections -d @- > /dev/null
+                        api "$table/table-file?format=csv"
+                        api $table -X DELETE
+                        """)
+                .says("marks: 1", "box: true", "Hazel Bakery,73.4");
+    }
+
+    @Tag("thorough")
+    @Test
     void sidewaysAndSkewedPhotosATiffAndAStampedScanAreChecked() throws IOException {
         receipt("Aspen Hardware", "21.10").writePhoto(answered("sideways.jpg", "Aspen Hardware", "21.1"), 90);
         receipt("Maple Florist", "32.20").writePhoto(answered("skewed.jpg", "Maple Florist", "32.2"), 8);
