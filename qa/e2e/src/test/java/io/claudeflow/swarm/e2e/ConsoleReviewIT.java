@@ -220,6 +220,8 @@ class ConsoleReviewIT {
         browser.shows("2 marks left", "The whole document");
         untilVisible(browser, "c.txt");
         browser.press(Browser.ENTER);
+        untilVisible(browser, "b.txt");
+        browser.press(Browser.ENTER);
         browser.shows("Nothing is left to check");
     }
 
