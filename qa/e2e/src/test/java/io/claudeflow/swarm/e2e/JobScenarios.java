@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** The two jobs from Python and from the official client of MCP. {@code need_mcp_clients} of .ci/programs installs that client. */
 abstract class JobScenarios {
+    private static final String TO_CHECK = "swarm.claudeflow.io/to-check";
     private static final String PYTHON = "python \"$repository/qa/e2e/src/test/python/python_jobs.py\" ";
     private static final String MCP = "\"$SWARM_TEST_MCP_CLIENTS/current/bin/python\" \"$repository/qa/e2e/src/test/python/mcp_jobs.py\" ";
 
@@ -115,7 +116,7 @@ abstract class JobScenarios {
 
     /**
      * The spec, the labels and the annotations of a SwarmTask. The digest of the spec is left out, because the specs are compared themselves.
-     * Of the time at which the result was collected, only the fact counts.
+     * Of the time at which the result was collected, only the fact counts, and the count of rows to check loses its time.
      */
     private ObjectNode task(String name) throws IOException {
         var task = (ObjectNode) new ObjectMapper().readTree(project.value("k get swarmtask -o json " + name));
@@ -123,6 +124,8 @@ abstract class JobScenarios {
         var annotations = task.withObject("/metadata/annotations");
         annotations.remove("swarm.claudeflow.io/spec-digest");
         annotations.put("collected", annotations.remove("swarm.claudeflow.io/collected") != null);
+        annotations.optional(TO_CHECK)
+                .ifPresent(count -> annotations.put(TO_CHECK, count.asText().replaceFirst(" \\S+$", "")));
         return task.retain("metadata", "spec");
     }
 }
