@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +38,21 @@ public final class ArchiveCache {
         void fetch(Path target) throws IOException;
     }
 
+    /** Builds one map from the files of several archives. */
+    interface Merge {
+        NavigableMap<String, FileVersion> run() throws IOException;
+    }
+
+    /** @param parts the files of the archives, which have new names whenever they are fetched again */
+    private record Union(List<Path> parts, List<String> prefixes, NavigableMap<String, FileVersion> files) {}
+
     private static final class Cached {
         private final Path file;
         private volatile ZipFiles.@Nullable Index index;
         private volatile long bytes;
         private volatile List<Submodules.Submodule> submodules = List.of();
+        /** The latest union of archives of which this one was the last. */
+        private volatile @Nullable Union union;
         private int users;
 
         Cached(Path file) {
@@ -51,6 +62,7 @@ public final class ArchiveCache {
         synchronized ZipFiles.Index read(Source source) throws IOException {
             var known = index;
             if (known == null) {
+                Files.createDirectories(file.resolveSibling(""));
                 Files.deleteIfExists(file);
                 source.fetch(file);
                 bytes = Files.size(file);
@@ -62,7 +74,9 @@ public final class ArchiveCache {
 
         int count() {
             var known = index;
-            return known == null ? 0 : known.files().size();
+            var merged = union;
+            // A union keeps the entries of the other archives in the heap, even after those are deleted.
+            return merged != null ? merged.files().size() : known == null ? 0 : known.files().size();
         }
     }
 
@@ -98,6 +112,19 @@ public final class ArchiveCache {
             return held.getLast().read(source).files();
         }
 
+        /**
+         * The files of the archives that were read last, one archive for each prefix. They are merged once, and not for each of thousands of items.
+         */
+        NavigableMap<String, FileVersion> union(List<String> prefixes, Merge merge) throws IOException {
+            var parts = held.subList(held.size() - prefixes.size(), held.size()).stream().map(one -> one.file).toList();
+            var union = held.getLast().union;
+            if (union == null || !union.parts().equals(parts) || !union.prefixes().equals(prefixes)) {
+                union = new Union(parts, prefixes, Collections.unmodifiableNavigableMap(merge.run()));
+                held.getLast().union = union;
+            }
+            return union.files();
+        }
+
         /** Those of the archive that was read last. */
         List<String> emptyFolders() {
             return Objects.requireNonNull(held.getLast().index).emptyFolders();
@@ -128,9 +155,6 @@ public final class ArchiveCache {
             // The lock is held until the process ends.
             var _ = lock(folder).acquire(MachineLock.Mode.PRESENT, () -> true);
             prepared = true;
-        }
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder);
         }
         var archive = cached.computeIfAbsent(key, _ -> new Cached(folder.resolve(UUID.randomUUID() + ".zip")));
         archive.users++;

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -55,22 +56,33 @@ public final class InputSources implements AutoCloseable {
 
     /** The files of all inputs, which must not be changed. */
     NavigableMap<String, FileVersion> read(List<Workspace.Input> inputs) throws IOException {
-        var all = new TreeMap<String, FileVersion>();
+        var parts = new ArrayList<NavigableMap<String, FileVersion>>();
+        var prefixes = new ArrayList<String>();
         for (int index = 0; index < inputs.size(); index++) {
-            var files = read(inputs, index);
+            parts.add(read(inputs, index));
             var prefix = inputs.get(index).prefix();
+            prefixes.add(prefix);
             fromRepository |= inputs.get(index).gitUrl() != null || cache.emptyFolders().contains(ZipFiles.REPOSITORY);
-            cache.emptyFolders()
-                    .stream()
-                    .filter(folder -> !("/" + folder).contains("/" + ZipFiles.REPOSITORY))
-                    .forEach(folder -> emptyFolders.add(prefix + folder.substring(0, folder.length() - 1)));
-            if (inputs.size() == 1 && prefix.isEmpty()) {
-                return files;
+            for (var folder : cache.emptyFolders()) {
+                if (!("/" + folder).contains("/" + ZipFiles.REPOSITORY)) {
+                    emptyFolders.add(prefix + folder.substring(0, folder.length() - 1));
+                }
             }
-            for (var file : files.entrySet()) {
-                if (all.put(prefix + file.getKey(), file.getValue()) != null) {
-                    throw new IOException(
-                            "inputs: two of them have " + prefix + file.getKey() + "; give one of them another path");
+        }
+        if (parts.isEmpty()) {
+            return Collections.emptyNavigableMap();
+        }
+        return prefixes.equals(List.of("")) ? parts.getFirst() : cache.union(prefixes, () -> union(parts, prefixes));
+    }
+
+    private static NavigableMap<String, FileVersion> union(List<NavigableMap<String, FileVersion>> parts,
+            List<String> prefixes) throws IOException {
+        var all = new TreeMap<String, FileVersion>();
+        for (int index = 0; index < parts.size(); index++) {
+            for (var file : parts.get(index).entrySet()) {
+                var path = prefixes.get(index) + file.getKey();
+                if (all.put(path, file.getValue()) != null) {
+                    throw new IOException("inputs: two of them have " + path + "; give one of them another path");
                 }
             }
         }

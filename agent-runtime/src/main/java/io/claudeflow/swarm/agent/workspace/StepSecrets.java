@@ -51,13 +51,17 @@ public final class StepSecrets {
     /** @param ownPath the file that only this step's item has; null: the step has all inputs of its task */
     void searchInputs(Map<String, FileVersion> files, @Nullable String ownPath) throws IOException {
         inputs = files;
-        var shared = new TreeMap<>(files);
-        shared.entrySet().removeIf(file -> !masksOutput && isData(file.getKey(), file.getValue()));
-        var own = ownPath == null ? null : shared.remove(ownPath);
-        if (!shared.isEmpty()) {
-            addCached(shared.size(), () -> new FileSecrets().search(shared));
+        var own = ownPath == null ? null : files.get(ownPath);
+        int sharedCount = files.size() - (own == null ? 0 : 1);
+        if (sharedCount > 0) {
+            addCached(List.of(sharedCount, masksOutput), () -> {
+                var shared = new TreeMap<>(files);
+                shared.entrySet()
+                        .removeIf(file -> file.getKey().equals(ownPath) || skips(file.getKey(), file.getValue()));
+                return new FileSecrets().search(shared);
+            });
         }
-        if (ownPath != null && own != null) {
+        if (ownPath != null && own != null && !skips(ownPath, own)) {
             var found = new Found(new FileSecrets().search(Map.of(ownPath, own)), Map.of());
             add(found);
             if (masksOutput && !found.mask().isEmpty()) {
@@ -67,8 +71,8 @@ public final class StepSecrets {
     }
 
     /** A script often gets large JSON or XML files as data. Searching them would delay every such script by seconds. */
-    private static boolean isData(String path, FileVersion file) {
-        return file.size() > MAX_SETTINGS_BYTES
+    private boolean skips(String path, FileVersion file) {
+        return !masksOutput && file.size() > MAX_SETTINGS_BYTES
                 && SearchedFile.of(path).filter(SearchedFile.CREDENTIALS::equals).isEmpty();
     }
 

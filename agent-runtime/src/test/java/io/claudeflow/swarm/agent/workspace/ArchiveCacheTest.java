@@ -2,6 +2,8 @@ package io.claudeflow.swarm.agent.workspace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.workspace.files.FileVersion;
@@ -40,6 +42,27 @@ class ArchiveCacheTest {
         assertTrue(Files.exists(fetched.getFirst()));
         two.leave();
         assertFalse(Files.exists(fetched.getFirst()));
+    }
+
+    @Test
+    void theSameArchivesAtTheSamePlacesAreMergedOnce(@TempDir Path data) throws IOException {
+        var cache = ArchiveCache.join(data, "memory");
+        var first = union(cache, List.of("one", "two"), List.of("", "x/"));
+
+        assertSame(first, union(cache, List.of("one", "two"), List.of("", "x/")));
+        var moved = union(cache, List.of("one", "two"), List.of("", "y/"));
+        assertNotSame(first, moved);
+        assertNotSame(moved, union(cache, List.of("three", "two"), List.of("", "y/")));
+    }
+
+    private static Map<String, FileVersion> union(ArchiveCache cache, List<String> names, List<String> prefixes)
+            throws IOException {
+        try (var lease = cache.new Lease()) {
+            for (var name : names) {
+                var _ = lease.read(name, target -> ZipFiles.write(new TreeMap<>(), Files.newOutputStream(target)));
+            }
+            return lease.union(prefixes, TreeMap::new);
+        }
     }
 
     @Test

@@ -51,6 +51,21 @@ public record FileVersion(Mode mode, long size, Content content) {
         InputStream open() throws IOException;
     }
 
+    /** Content that never changes, so that its digest is computed only once. */
+    static final class Immutable implements Content {
+        private final Content content;
+        private volatile @Nullable String digest;
+
+        Immutable(Content content) {
+            this.content = content;
+        }
+
+        @Override
+        public InputStream open() throws IOException {
+            return content.open();
+        }
+    }
+
     public static FileVersion of(byte[] bytes) {
         return new FileVersion(Mode.PLAIN, bytes.length, () -> new ByteArrayInputStream(bytes));
     }
@@ -103,8 +118,20 @@ public record FileVersion(Mode mode, long size, Content content) {
         }
     }
 
-    /** The SHA-256 of its content. */
+    /** The SHA-256 of its content. A file of an archive is read only for the first call. */
     public String digest() throws IOException {
+        if (!(content instanceof Immutable immutable)) {
+            return computeDigest();
+        }
+        var digest = immutable.digest;
+        if (digest == null) {
+            digest = computeDigest();
+            immutable.digest = digest;
+        }
+        return digest;
+    }
+
+    private String computeDigest() throws IOException {
         var digest = Sha256.digest(size);
         copyTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         return HexFormat.of().formatHex(digest.digest());

@@ -179,16 +179,17 @@ public final class ZipFiles {
         }
         long offset = entry.getDataOffset();
         long length = entry.getCompressedSize();
-        return new FileVersion(FileVersion.Mode.of(entry.getUnixMode()), entry.getSize(), () -> {
-            var raw = range(archive.open(), offset, length);
-            return stored ? raw : new InflaterInputStream(raw, new Inflater(true), 8 << 10) {
-                @Override
-                public void close() throws IOException {
-                    inf.end();
-                    super.close();
-                }
-            };
-        });
+        return new FileVersion(FileVersion.Mode.of(entry.getUnixMode()), entry.getSize(),
+                new FileVersion.Immutable(() -> {
+                    var raw = range(archive.open(), offset, length);
+                    return stored ? raw : new InflaterInputStream(raw, new Inflater(true), 8 << 10) {
+                        @Override
+                        public void close() throws IOException {
+                            inf.end();
+                            super.close();
+                        }
+                    };
+                }));
     }
 
     /** Closing the stream closes the channel. */
