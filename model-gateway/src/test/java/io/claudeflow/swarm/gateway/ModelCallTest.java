@@ -16,9 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -84,7 +86,7 @@ class ModelCallTest {
     void aCallThatWaitsForARateLimitSaysWhyInAnInterimResponse() {
         var reason = new CompletableFuture<String>();
         gateway.answers.add(response -> {
-            gateway.admission = new HivemindReply.CallQueued();
+            gateway.admission = null;
             var _ = response.setStatusCode(429).end("{}");
         });
         var answer = gateway.chatWithHints(hints -> reason.complete(hints.get(GatewayProtocol.WAIT_REASON)));
@@ -122,6 +124,29 @@ class ModelCallTest {
 
         assertEquals(402, gateway.chat().join().statusCode());
         assertEquals(List.of(), gateway.received);
+    }
+
+    @Test
+    void waitingCallsAreSentOnceAndWithdrawnWhenTheirClientsLeave() {
+        gateway.admission = null;
+        var calls = IntStream.range(0, 20).mapToObj(_ -> gateway.chat()).toList();
+        Awaitility.await().until(() -> gateway.admitted.size() == 20);
+        calls.forEach(call -> call.cancel(true));
+
+        Awaitility.await().until(() -> gateway.exchanges.stream().mapToInt(one -> one.withdrawn().size()).sum() == 20);
+        assertEquals(20, gateway.exchanges.stream().mapToInt(one -> one.asked().size()).sum());
+        assertEquals(List.of(), gateway.received);
+    }
+
+    @Test
+    void usageIsRepeatedUnchangedWithASummaryUntilTheLeaderConfirmsIt() {
+        gateway.lostAnswers.set(1);
+        gateway.answer(200, ANSWER);
+
+        assertEquals(ANSWER, gateway.chat().join().body());
+        var withUsage = gateway.exchanges.stream().filter(one -> !one.ended().isEmpty()).toList();
+        assertEquals(List.of(gateway.ended, gateway.ended), withUsage.stream().map(one -> one.ended()).toList());
+        assertEquals(gateway.admitted, Objects.requireNonNull(withUsage.getLast().summary()).inFlight());
     }
 
     @Test

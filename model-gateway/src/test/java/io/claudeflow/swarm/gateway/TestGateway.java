@@ -4,6 +4,7 @@ import io.claudeflow.swarm.kit.bus.Bus;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.cluster.MeshVertx;
 import io.claudeflow.swarm.kit.config.Environment;
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.mesh.environment.MeshPorts;
@@ -16,6 +17,7 @@ import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.hivemind.HivemindChannels;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.SwarmState;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
@@ -43,10 +45,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -66,15 +71,20 @@ public final class TestGateway implements AutoCloseable {
     public final Queue<Handler<HttpServerResponse>> answers = new ConcurrentLinkedQueue<>();
     public final List<Received> received = new CopyOnWriteArrayList<>();
     public final List<TokenUsage> recorded = new CopyOnWriteArrayList<>();
-    public final List<HivemindCommand.AdmitModelCall> admitted = new CopyOnWriteArrayList<>();
+    public final List<ModelCalls.Request> admitted = new CopyOnWriteArrayList<>();
     public volatile @Nullable SwarmException refusal;
-    public volatile HivemindReply admission = new HivemindReply.CallAdmitted("task", 0, 0, null);
+    /** Null: calls wait. */
+    public volatile HivemindReply.@Nullable CallAdmitted admission = new HivemindReply.CallAdmitted("task", 0, 0, null);
     public final ModelGatewayVerticle service;
-    public final List<HivemindCommand.RecordUsage> ended = new CopyOnWriteArrayList<>();
+    public final List<ModelCalls.End> ended = new CopyOnWriteArrayList<>();
     public volatile AgentModel.Choice choice = new AgentModel.Choice("p", "small", ModelApi.CHAT, null, List.of());
     public volatile AgentModel.@Nullable Choice began;
     public volatile String models = "{'data': [{'id': 'small:latest'}]}";
     public volatile NeuralReply.ModelStatus status = new NeuralReply.ModelStatus(NeuralReply.ModelState.LOADING, "");
+    public final List<HivemindCommand.ExchangeCalls> exchanges = new CopyOnWriteArrayList<>();
+    /** How many of the next exchanges with usage fail, as if their answers were lost. */
+    public final AtomicInteger lostAnswers = new AtomicInteger();
+    private final Set<Long> waiting = new LinkedHashSet<>();
     private final AtomicLong skippedNanos = new AtomicLong();
     private final AwakeClock clock = new AwakeClock(() -> System.nanoTime() + skippedNanos.get(),
             System::currentTimeMillis);
@@ -135,23 +145,41 @@ public final class TestGateway implements AutoCloseable {
     }
 
     private Future<HivemindReply> lead(HivemindCommand command) {
-        var refused = refusal;
-        if (command instanceof HivemindCommand.AdmitModelCall call) {
-            admitted.add(call);
-            return refused == null
-                    ? Future.succeededFuture(admission)
-                    : Future.failedFuture(refused);
-        }
-        if (command instanceof HivemindCommand.RecordUsage usage) {
-            ended.add(usage);
-            if (usage.usage().calls() > 0) {
-                recorded.add(usage.usage());
+        if (command instanceof HivemindCommand.ExchangeCalls exchange) {
+            exchanges.add(exchange);
+            if (!exchange.ended().isEmpty() && lostAnswers.getAndDecrement() > 0) {
+                return Future.failedFuture(new SwarmException(ErrorCode.INDETERMINATE, "lost"));
             }
+            exchange.asked().stream().filter(call -> waiting.add(call.id())).forEach(admitted::add);
+            exchange.withdrawn().forEach(waiting::remove);
+            ended.addAll(exchange.ended());
+            exchange.ended()
+                    .stream()
+                    .map(ModelCalls.End::usage)
+                    .filter(used -> used.calls() > 0)
+                    .forEach(recorded::add);
+            return Future.succeededFuture(verdicts());
         }
-        if (command instanceof HivemindCommand.ReportCalls && refused != null) {
-            return Future.failedFuture(refused);
+        if (command instanceof HivemindCommand.AwaitVerdicts) {
+            return vertx.timer(50).map(_ -> verdicts());
         }
         return Future.succeededFuture(new HivemindReply.Credentials(TOKENS.trust(), Map.of("ada", "ada")));
+    }
+
+    private HivemindReply verdicts() {
+        var refused = refusal;
+        var budget = admission;
+        var message = refused == null ? "" : String.valueOf(refused.getMessage());
+        var grants = new ArrayList<ModelCalls.Grant>();
+        var refusals = new ArrayList<ModelCalls.Refusal>();
+        if (refused != null) {
+            waiting.forEach(id -> refusals.add(new ModelCalls.Refusal(id, refused.code(), message)));
+            waiting.clear();
+        } else if (budget != null) {
+            waiting.forEach(id -> grants.add(new ModelCalls.Grant(id, budget)));
+            waiting.clear();
+        }
+        return new HivemindReply.CallVerdicts(grants, refusals, false, message);
     }
 
     /** Queues an answer, whose JSON has single quotes. */

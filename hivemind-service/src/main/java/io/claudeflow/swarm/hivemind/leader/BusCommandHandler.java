@@ -133,10 +133,9 @@ final class BusCommandHandler {
             case HivemindCommand.CordonAgents(var agents, var lifetime) -> present(() -> Future
                     .succeededFuture(
                             new HivemindReply.BusyAgents(dispatch.cordons().add(agents, now + lifetime.toMillis()))));
-            case HivemindCommand.AdmitModelCall call -> present(() -> gateway.admit(call, now));
+            case HivemindCommand.ExchangeCalls calls -> present(() -> gateway.exchange(calls, now));
+            case HivemindCommand.AwaitVerdicts await -> present(() -> gateway.await(await, now));
             case HivemindCommand.AdmitToolCall call -> present(() -> gateway.admit(call));
-            case HivemindCommand.RecordUsage usage -> reply(gateway.record(usage, now));
-            case HivemindCommand.ReportCalls calls -> present(() -> gateway.renew(calls, now));
             case HivemindCommand.ReadPresence() -> Future.succeededFuture(presence.get());
             case HivemindCommand.ReadCredentials() -> present(() -> Future.succeededFuture(credentials()));
         };

@@ -7,7 +7,8 @@ import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.Costs;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
@@ -17,11 +18,12 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the ledger's accounts with the budgets of tasks and of the swarm. */
@@ -48,10 +50,6 @@ final class Budgets {
         boolean isSpent() {
             return left().signum() <= 0;
         }
-
-        SwarmException error() {
-            return new SwarmException(GatewayProtocol.BUDGET_SPENT, refusal.get());
-        }
     }
 
     Budgets(LedgerView view, InstantSource wall) {
@@ -60,11 +58,30 @@ final class Budgets {
     }
 
     /** Those that apply to a call of that task. The task's own are reduced to the share that the calling step may use. */
-    Stream<Budget> of(Task task, HivemindCommand.AdmitModelCall call) {
-        double share = StepModels.budgetShare(task, call.step().path());
-        boolean advises = !StepModels.isDispensable(task, call.step().path());
-        return Stream.of(tokens(task, share, advises), cost(task, share, advises, call.quote()), ofSwarm(call.budget()))
-                .flatMap(Optional::stream);
+    List<Budget> of(Task task, Ticket ticket, SwarmBudget swarmBudget) {
+        boolean advises = !StepModels.isDispensable(task, ticket.call().step().path());
+        var all = new ArrayList<Budget>();
+        tokens(task, ticket.share(), advises).ifPresent(all::add);
+        cost(task, ticket.share(), advises, ticket.call().quote()).ifPresent(all::add);
+        ofSwarm(swarmBudget).ifPresent(all::add);
+        return all;
+    }
+
+    /** What an admitted call learns of these budgets. */
+    static HivemindReply.CallAdmitted shown(Task task, List<Budget> budgets) {
+        HivemindReply.CallAdmitted.Cost cost = null;
+        Budget tightest = null;
+        for (var budget : budgets) {
+            if (budget.unit() == Unit.COST) {
+                cost = new HivemindReply.CallAdmitted.Cost(budget.spent(), budget.limit());
+            } else if (tightest == null || budget.left().compareTo(tightest.left()) < 0) {
+                tightest = budget;
+            }
+        }
+        return tightest == null
+                ? new HivemindReply.CallAdmitted(task.about().name(), 0, 0, cost)
+                : new HivemindReply.CallAdmitted(task.about().name(), tightest.spent().longValue(),
+                        tightest.limit().longValue(), cost);
     }
 
     private Optional<Budget> tokens(Task task, double share, boolean advises) {
@@ -116,12 +133,8 @@ final class Budgets {
     }
 
     /** Throws if the task limits its cost, and the call's cost would not be counted. */
-    void requirePrice(Task task, HivemindCommand.AdmitModelCall call) {
-        if (limit(task, LlmSettings::cost).isEmpty()) {
-            return;
-        }
-        var quote = call.quote();
-        if (quote.cost() == null) {
+    void requirePrice(Task task, CallQuote quote) {
+        if (quote.cost() == null && limit(task, LlmSettings::cost).isPresent()) {
             throw new SwarmException(GatewayProtocol.BUDGET_SPENT,
                     "budget.cost cannot be kept, because the price of the model " + quote.model() + " is not known; "
                             + (quote.currency() == null
@@ -143,13 +156,13 @@ final class Budgets {
     }
 
     /** The gateway's estimate follows from the request alone, so it is raised to the mean of the task's calls. */
-    long estimatedTokens(HivemindCommand.AdmitModelCall call) {
+    long estimatedTokens(ModelCalls.Request call) {
         var usage = account(Account.of(call.step().taskUid()), 0).usage();
         return Math.max(call.estimate(), usage.calls() == 0 ? FIRST_ESTIMATE : usage.tokens() / usage.calls());
     }
 
     /** Likewise, the gateway's quote is raised to the mean of the task's calls of that model. */
-    BigDecimal estimatedCost(HivemindCommand.AdmitModelCall call) {
+    BigDecimal estimatedCost(ModelCalls.Request call) {
         var quote = call.quote();
         if (quote.cost() == null) {
             return BigDecimal.ZERO;

@@ -47,6 +47,11 @@ final class CallLimit {
         return (int) Math.min(limit, Math.max(max, parallelism));
     }
 
+    /** Raises the maximum for a waiting call, which then needs no place at the front of the queue to benefit from its subtask's parallelism. */
+    void allowAtLeast(int parallelism) {
+        max = Math.max(max, parallelism);
+    }
+
     /** The most calls that the present tasks may have together. */
     int capacity() {
         return allowed(0);

@@ -1,71 +1,79 @@
 package io.claudeflow.swarm.hivemind.leader.llm;
 
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
+import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.math.BigDecimal;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The admitted calls whose usage is not in the ledger yet, each with an estimate of its tokens and its cost. Gateways repeat theirs regularly, so a new leader
- * learns them, and those of a lost gateway expire. Times are monotonic milliseconds.
- */
+/** The admitted calls whose usage is not in the ledger yet, each with what it reserves of the budgets. Times are monotonic milliseconds. */
 final class CallsInFlight {
-    private static final long EXPIRY_MILLIS = 10_000;
+    /** An answer counts as stored after this time, even if its step still runs. */
+    private static final long STORED_AFTER_MILLIS = 10_000;
 
     private final Map<Long, Call> calls = new HashMap<>();
     private final Map<String, Long> tokensByAccount = new HashMap<>();
     private final Map<String, BigDecimal> costByAccount = new HashMap<>();
     private final Map<String, Long> countByProvider = new HashMap<>();
+    private final Map<StepKey, Long> countByStep = new HashMap<>();
     /** The steps that have just been answered and may not have stored the answer yet, with the time. */
     private final Map<StepKey, Long> answered = new HashMap<>();
+    private final Map<String, Long> answeredByAccount = new HashMap<>();
 
-    private record Call(StepKey step, String provider, long tokens, BigDecimal cost, long seen) {}
+    private record Call(ModelCalls.Request request, long tokens, BigDecimal cost) {}
 
-    void put(HivemindCommand.AdmitModelCall call, long tokens, BigDecimal cost, long now) {
-        remove(call.id());
-        var added = new Call(call.step(), call.provider(), tokens, cost, now);
-        calls.put(call.id(), added);
-        count(added, 1);
+    /** Does nothing if the call is known. */
+    void add(ModelCalls.Request request, long tokens, BigDecimal cost) {
+        var added = new Call(request, tokens, cost);
+        if (calls.putIfAbsent(request.id(), added) == null) {
+            count(added, 1);
+        }
     }
 
+    /** Removes a call that has had its answer. */
     void end(long id, long now) {
-        var call = remove(id);
-        if (call != null) {
-            answered.put(call.step(), now);
+        var request = remove(id);
+        if (request != null && answered.put(request.step(), now) == null) {
+            add(answeredByAccount, Account.of(request.step().taskUid()), 1);
         }
     }
 
     /** A step that asks again has stored its last answer. Returns whether it has just had one. */
     boolean asked(StepKey step) {
-        return answered.remove(step) != null;
+        boolean wasAnswered = answered.remove(step) != null;
+        if (wasAnswered) {
+            add(answeredByAccount, Account.of(step.taskUid()), -1);
+        }
+        return wasAnswered;
     }
 
-    private @Nullable Call remove(long id) {
+    /** Returns null if the call is not in flight. */
+    ModelCalls.@Nullable Request remove(long id) {
         var call = calls.remove(id);
-        if (call != null) {
-            count(call, -1);
+        if (call == null) {
+            return null;
         }
-        return call;
+        count(call, -1);
+        return call.request();
     }
 
     private void count(Call call, int sign) {
+        var step = call.request().step();
+        var account = Account.of(step.taskUid());
         add(tokensByAccount, Account.SWARM, sign * call.tokens());
-        add(tokensByAccount, Account.of(call.step().taskUid()), sign * call.tokens());
-        add(countByProvider, call.provider(), sign);
-        costByAccount.compute(Account.of(call.step().taskUid()), (_, before) -> {
-            var sum = Objects.requireNonNullElse(before, BigDecimal.ZERO)
-                    .add(call.cost().multiply(BigDecimal.valueOf(sign)));
-            return sum.signum() == 0 ? null : sum;
-        });
+        add(tokensByAccount, account, sign * call.tokens());
+        add(countByProvider, call.request().provider(), sign);
+        add(countByStep, step, sign);
+        var cost = costByAccount.getOrDefault(account, BigDecimal.ZERO)
+                .add(sign > 0 ? call.cost() : call.cost().negate());
+        costByAccount.compute(account, (_, _) -> cost.signum() == 0 ? null : cost);
     }
 
-    private static void add(Map<String, Long> sums, String key, long amount) {
+    /** Adds to a sum, and removes it if it becomes 0. */
+    static <K> void add(Map<K, Long> sums, K key, long amount) {
         sums.merge(key, amount, Long::sum);
         sums.remove(key, 0L);
     }
@@ -73,17 +81,13 @@ final class CallsInFlight {
     /** What the calls in flight may use of that budget. */
     BigDecimal reserved(Budgets.Budget budget) {
         return switch (budget.unit()) {
-            case TOKENS -> BigDecimal.valueOf(tokens(budget.account()));
+            case TOKENS -> BigDecimal.valueOf(tokensByAccount.getOrDefault(budget.account(), 0L));
             case COST -> costByAccount.getOrDefault(budget.account(), BigDecimal.ZERO);
         };
     }
 
-    private long tokens(String account) {
-        return tokensByAccount.getOrDefault(account, 0L);
-    }
-
     boolean has(StepKey step) {
-        return calls.values().stream().anyMatch(call -> call.step().equals(step));
+        return countByStep.containsKey(step);
     }
 
     long count(String provider) {
@@ -92,19 +96,15 @@ final class CallsInFlight {
 
     /** Whether an answer that is paid for would be lost if a task of that account ended now. */
     boolean hasUnstoredAnswers(String account) {
-        return tokens(account) > 0
-                || answered.keySet().stream().anyMatch(step -> Account.of(step.taskUid()).equals(account));
+        return tokensByAccount.containsKey(account) || answeredByAccount.containsKey(account);
     }
 
-    /** Returns the ids of the calls that have expired. */
-    List<Long> expire(long now, Predicate<StepKey> runs) {
-        var expired = calls.entrySet()
+    void forgetStoredAnswers(long now, Predicate<StepKey> runs) {
+        answered.entrySet()
                 .stream()
-                .filter(call -> now - call.getValue().seen() > EXPIRY_MILLIS)
+                .filter(step -> now - step.getValue() > STORED_AFTER_MILLIS || !runs.test(step.getKey()))
                 .map(Map.Entry::getKey)
-                .toList();
-        expired.forEach(this::remove);
-        answered.entrySet().removeIf(step -> now - step.getValue() > EXPIRY_MILLIS || !runs.test(step.getKey()));
-        return expired;
+                .toList()
+                .forEach(this::asked);
     }
 }

@@ -1,125 +1,75 @@
 package io.claudeflow.swarm.hivemind.leader.llm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.llm.CallQuote;
-import io.claudeflow.swarm.mesh.llm.SwarmBudget;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class CallQueueTest {
     private final CallQueue queue = new CallQueue();
-    private final Map<Integer, Long> admitted = new LinkedHashMap<>();
-    private final Queue<Runnable> again = new ArrayDeque<>();
-    private long now;
+    private final List<Long> started = new ArrayList<>();
+    private int examined;
+    private int places;
 
-    /** Asks until the call is admitted, as the gateway does. */
-    private void call(int id, int priority, @Nullable Integer perMinute, Duration hold) {
-        var call = new HivemindCommand.AdmitModelCall(id, new StepKey("t", "", 1), "a", "p",
-                new SwarmBudget(null, null, perMinute), Instant.ofEpochMilli(id), hold, 0, 0,
-                new CallQuote("m", null, null));
-        var _ = queue.ask(call, priority, false, _ -> true, now).onSuccess(go -> {
-            if (go) {
-                admitted.put(id, now);
-            } else {
-                again.add(() -> call(id, priority, perMinute, hold));
-            }
-        });
+    private Ticket add(long id, String account, int priority, boolean continues) {
+        var ticket = new Ticket(PromptFixture.request(id, new StepKey(account, "", 1), 0), account, priority,
+                continues ? queue.earliest(account, 1, id) : id, continues, 1, 0);
+        queue.add(ticket);
+        return ticket;
     }
 
-    private void runUntil(long end) {
-        for (; now < end; now += 50) {
-            while (!again.isEmpty()) {
-                again.remove().run();
-            }
-            queue.tick(now);
+    /** The account named full has no budget left. */
+    private CallQueue.Turn start(Ticket ticket) {
+        examined++;
+        if (ticket.account().equals("full")) {
+            return CallQueue.Turn.PARKED;
         }
-    }
-
-    @Test
-    void noMinuteHasMoreCallsThanAllowedAndHigherPrioritiesGoFirst() {
-        IntStream.range(0, 150).forEach(id -> call(id, id % 2 * 50, 50, Duration.ZERO));
-        runUntil(200_000);
-        var times = admitted.values().stream().sorted().toList();
-        assertEquals(150, times.size());
-        IntStream.range(50, 150).forEach(at -> assertTrue(times.get(at) - times.get(at - 50) >= 60_000));
-        IntStream.range(50, 150)
-                .forEach(id -> assertEquals(id % 2 == 1, admitted.getOrDefault(id, 0L) < 100_000, "call " + id));
+        if (places == 0) {
+            return CallQueue.Turn.NEXT;
+        }
+        places--;
+        started.add(ticket.call().id());
+        return CallQueue.Turn.LEFT;
     }
 
     @Test
     void theNextCallOfAnItemGoesBeforeTheFirstCallsOfItsTaskButNotBeforeAnOlderTask() {
-        var started = new ArrayList<Integer>();
-        var full = new AtomicBoolean(true);
-        for (int id = 0; id < 4; id++) {
-            int own = id;
-            var call = new HivemindCommand.AdmitModelCall(id, new StepKey(id == 0 ? "older" : "t", "sub/each/" + id, 1),
-                    "a", "p", new SwarmBudget(null, null, null), Instant.ofEpochMilli(id), Duration.ZERO, 0, 0,
-                    new CallQuote("m", null, null));
-            var _ = queue.ask(call, 0, id == 3, _ -> !full.get() && started.add(own), now);
+        LongStream.range(0, 4).forEach(id -> add(id, id == 0 ? "older" : "t", 0, id == 3));
+        places = 4;
+        queue.offer(this::start);
+
+        assertEquals(List.of(0L, 3L, 1L, 2L), started);
+        assertFalse(queue.hasWaiting());
+    }
+
+    @Test
+    void aWithdrawnCallGivesItsPlaceToTheNextOfItsLane() {
+        var first = add(1, "t", 0, false);
+        add(2, "t", 0, false);
+        add(3, "u", 0, false);
+        queue.remove(first);
+        places = 4;
+        queue.offer(this::start);
+
+        assertEquals(List.of(2L, 3L), started);
+    }
+
+    @Test
+    void theWorkForAnEventDoesNotGrowWithTheWaitingCalls() {
+        LongStream.range(0, 2_000).forEach(id -> add(id, "full", 90, false));
+        LongStream.range(2_000, 4_000).forEach(id -> add(id, "task-" + id, 50, false));
+
+        for (int event = 0; event < 100; event++) {
+            places = 1;
+            queue.accounts(false).forEach(account -> queue.review(account, this::start));
+            queue.offer(this::start);
         }
-        full.set(false);
-        queue.admit(now);
-        assertEquals(List.of(0, 3, 1, 2), started);
-    }
 
-    @Test
-    void aRefusalOfTheProviderHoldsAllCallsBackAndReleasesThemByPriority() {
-        call(1, 10, null, Duration.ofSeconds(5));
-        call(2, 90, null, Duration.ZERO);
-        call(3, 50, null, Duration.ZERO);
-        runUntil(5_000);
-        assertEquals(Map.of(), admitted);
-        runUntil(6_000);
-        assertEquals(List.of(2, 3, 1), List.copyOf(admitted.keySet()));
-    }
-
-    @Test
-    void aCallerThatHasLeftUsesNoRequest() {
-        call(1, 50, 1, Duration.ZERO);
-        call(2, 90, 1, Duration.ZERO);
-        queue.tick(500);
-        again.clear();
-        call(3, 10, 1, Duration.ZERO);
-        runUntil(66_000);
-        assertEquals(List.of(1, 3), List.copyOf(admitted.keySet()));
-    }
-
-    @Test
-    void aCallerThatHasMissedItsAdmissionIsCountedOnce() {
-        call(1, 50, 2, Duration.ZERO);
-        runUntil(1_250);
-        call(1, 50, 2, Duration.ZERO);
-        call(2, 50, 2, Duration.ZERO);
-        assertEquals(Map.of(1, 1_250L, 2, 1_250L), admitted);
-    }
-
-    @Test
-    void theCallsOfAnEarlierLeaderCount() {
-        queue.admittedEarlier(-10_000, 1);
-        queue.admittedEarlier(-40_000, 1);
-        IntStream.range(0, 3).forEach(id -> call(id, 50, 3, Duration.ZERO));
-        runUntil(60_000);
-        assertEquals(Map.of(0, 0L, 1, 21_000L, 2, 51_000L), admitted);
-    }
-
-    @Test
-    void onlyTheFirstCallsMayArriveSecondsLate() {
-        IntStream.range(0, 3).forEach(id -> call(id, 50, 1, Duration.ZERO));
-        runUntil(130_000);
-        assertEquals(Map.of(0, 0L, 1, 65_000L, 2, 126_000L), admitted);
+        assertEquals(LongStream.range(2_000, 2_100).boxed().toList(), started);
+        assertEquals(300, examined);
     }
 }

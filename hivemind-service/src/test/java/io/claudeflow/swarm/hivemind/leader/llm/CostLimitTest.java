@@ -6,43 +6,30 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
-import io.claudeflow.swarm.hivemind.leader.TestLeader;
 import io.claudeflow.swarm.hivemind.ledger.task.SpentBudget;
-import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
-import io.claudeflow.swarm.hivemind.port.RaftGroup;
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
-import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.CostBasis;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
-import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class CostLimitTest extends TestLeader {
+class CostLimitTest extends PromptFixture {
     private long ids;
 
     @BeforeEach
     void runATaskThatMayCostThreeDollars() {
-        group = new UnchangingGroup(
-                new RaftGroup.Members(List.of(new RaftGroup.Peer("0", 0, "host:1")), "0", Set.of("0")));
-        register("process");
-        commit();
         var spec = TaskSpec.builder()
                 .executor("llm")
                 .script("Why?")
@@ -51,15 +38,9 @@ class CostLimitTest extends TestLeader {
         ask(Fixtures.submitTask("t", TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")).await();
     }
 
-    private Future<HivemindReply> ask(HivemindCommand command) {
-        var reply = leader.role().handle(command);
-        commit();
-        return reply;
-    }
-
     private Future<HivemindReply> call(CallQuote quote) {
-        return ask(new HivemindCommand.AdmitModelCall(++ids, new StepKey("t", "", 1), "c-coder-a", "p",
-                SwarmBudget.NONE, Instant.EPOCH, Duration.ZERO, 1_000, 0, quote));
+        return gateway.ask(new ModelCalls.Request(++ids, new StepKey("t", "", 1), "c-coder-a", "p", 0, Duration.ZERO,
+                1_000, 0, quote)).map(ModelCalls.Grant::budget);
     }
 
     private Future<HivemindReply> callFor(String dollars) {
@@ -67,14 +48,8 @@ class CostLimitTest extends TestLeader {
     }
 
     private void end(long id, String dollars) {
-        ask(new HivemindCommand.RecordUsage(id, "t", "", new TokenUsage(1, 5_000_000, 4_999_000, 10), 0, "m",
-                new BigDecimal(dollars), false, CostBasis.EXACT_DOLLARS)).await();
-    }
-
-    private static void assertRefused(ErrorCode code, String words, Future<HivemindReply> reply) {
-        var error = assertInstanceOf(SwarmException.class, reply.cause());
-        assertEquals(code, error.code());
-        assertTrue(String.valueOf(error.getMessage()).contains(words), error::toString);
+        gateway.end(new ModelCalls.End(id, "t", "", new TokenUsage(1, 5_000_000, 4_999_000, 10), 0, "m",
+                new BigDecimal(dollars), false, CostBasis.EXACT_DOLLARS));
     }
 
     @Test

@@ -1,43 +1,33 @@
 package io.claudeflow.swarm.hivemind.leader.llm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.hivemind.Fixtures;
-import io.claudeflow.swarm.hivemind.leader.TestLeader;
-import io.claudeflow.swarm.hivemind.membership.UnchangingGroup;
-import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
-import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class GatewayRequestsTest extends TestLeader {
+class GatewayRequestsTest extends PromptFixture {
     private static final StepKey STEP = new StepKey("t", "", 1);
     private long ids;
 
     @BeforeEach
     void runATask() {
-        group = new UnchangingGroup(
-                new RaftGroup.Members(List.of(new RaftGroup.Peer("0", 0, "host:1")), "0", Set.of("0")));
-        register("process");
-        commit();
         var spec = TaskSpec.builder()
                 .executor("llm")
                 .script("Why?")
@@ -46,15 +36,10 @@ class GatewayRequestsTest extends TestLeader {
         ask(Fixtures.submitTask("t", TaskOrigin.CLIENT, "ns", "why", "", 1, spec, "")).await();
     }
 
-    private Future<HivemindReply> ask(HivemindCommand command) {
-        var reply = leader.role().handle(command);
-        commit();
-        return reply;
-    }
-
     private Future<HivemindReply> model(StepKey step, String agent, SwarmBudget budget) {
-        return ask(new HivemindCommand.AdmitModelCall(++ids, step, agent, "p", budget, Instant.EPOCH, Duration.ZERO, 0,
-                0, new CallQuote("m", null, null)));
+        gateway.budget = budget;
+        return gateway.ask(new ModelCalls.Request(++ids, step, agent, "p", 0, Duration.ZERO, 0, 0,
+                new CallQuote("m", null, null))).map(ModelCalls.Grant::budget);
     }
 
     private Future<HivemindReply> tool(String server, String tool, boolean approve) {
@@ -63,14 +48,7 @@ class GatewayRequestsTest extends TestLeader {
     }
 
     private void spend(long id, long tokens) {
-        ask(new HivemindCommand.RecordUsage(id, "t", "", new TokenUsage(1, tokens, 0, 0), 0, null, null, false, null))
-                .await();
-    }
-
-    private static void assertRefused(ErrorCode code, String words, Future<HivemindReply> reply) {
-        var error = assertInstanceOf(SwarmException.class, reply.cause());
-        assertEquals(code, error.code());
-        assertTrue(String.valueOf(error.getMessage()).contains(words), error::toString);
+        gateway.end(used(id, "t", tokens));
     }
 
     @Test

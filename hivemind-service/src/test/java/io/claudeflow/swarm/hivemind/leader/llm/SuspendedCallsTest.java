@@ -12,18 +12,15 @@ import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
-import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
-import io.claudeflow.swarm.mesh.llm.SwarmBudget;
-import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,8 +37,7 @@ class SuspendedCallsTest extends PromptFixture {
     }
 
     private Future<HivemindReply> call(long id) {
-        return ask(new HivemindCommand.AdmitModelCall(id, STEP, "c-coder-a", "p", SwarmBudget.NONE, Instant.EPOCH,
-                Duration.ZERO, 100, 0, new CallQuote("m", null, null)));
+        return gateway.ask(request(id, STEP, 100)).map(ModelCalls.Grant::budget);
     }
 
     private boolean isToldToStopAfter(Duration wait) {
@@ -62,13 +58,12 @@ class SuspendedCallsTest extends PromptFixture {
 
         suspend("t", 2, true);
         assertFalse(isToldToStopAfter(Duration.ofMillis(100)));
-        ask(new HivemindCommand.RecordUsage(1, "t", "", new TokenUsage(1, 10, 0, 0), 0, null, null, false, null))
-                .await();
+        gateway.end(used(1, "t", 10));
         assertFalse(isToldToStopAfter(Duration.ofMillis(100)), "the answer may not be stored yet");
         var next = call(2);
 
         assertTrue(isToldToStopAfter(Duration.ofSeconds(1)));
-        assertInstanceOf(HivemindReply.CallQueued.class, next.result());
+        assertFalse(next.isComplete());
     }
 
     @Test

@@ -9,18 +9,14 @@ import io.claudeflow.swarm.hivemind.ledger.task.SpentBudget;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
-import io.claudeflow.swarm.mesh.llm.CallQuote;
-import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
-import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -52,11 +48,8 @@ class TaskDefaultsTest extends PromptFixture {
     }
 
     private Future<HivemindReply> callAfter(long tokens) {
-        ask(new HivemindCommand.RecordUsage(++ids, "t", "", new TokenUsage(1, tokens, 0, 0), 0, null, null, false,
-                null))
-                .await();
-        return ask(new HivemindCommand.AdmitModelCall(++ids, new StepKey("t", "", 1), "c-coder-a", "p",
-                SwarmBudget.NONE, Instant.EPOCH, Duration.ZERO, 0, 0, new CallQuote("m", null, null)));
+        gateway.end(used(++ids, "t", tokens));
+        return gateway.ask(request(++ids, new StepKey("t", "", 1), 0)).map(ModelCalls.Grant::budget);
     }
 
     @Test

@@ -66,6 +66,12 @@ public final class GatewayProtocol {
      * @param began the model with which its conversation began, if that has another provider or API
      */
     public record Run(StepKey step, AgentModel.Choice choice, AgentModel.@Nullable Choice began) {
+        public Run {
+            // The leader gets the calls of all agents in one message, which a missing field must not spoil.
+            Objects.requireNonNull(step.taskUid());
+            Objects.requireNonNull(step.path());
+        }
+
         public String header() {
             return Base64.getUrlEncoder().encodeToString(Json.write(this).getBytes(StandardCharsets.UTF_8));
         }

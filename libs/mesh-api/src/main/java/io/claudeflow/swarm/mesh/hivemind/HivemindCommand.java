@@ -1,14 +1,9 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
-import io.claudeflow.swarm.mesh.llm.CallQuote;
-import io.claudeflow.swarm.mesh.llm.CostBasis;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
-import io.claudeflow.swarm.mesh.llm.TokenUsage;
-import java.math.BigDecimal;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -254,44 +249,32 @@ public sealed interface HivemindCommand {
     record WriteRegister(String name, long expected, String value) implements HivemindCommand {}
 
     /**
-     * Asks whether a step may call a language model now. Key: id. Answer: CallAdmitted, or after half a second CallQueued; the call keeps
-     * its place if the command is then sent again. Fails as BudgetSpent, or as Forbidden if that agent does not hold the step.
+     * Tells the leader what has happened to the calls of one model gateway since its last exchange. Answer: CallVerdicts, once the ledger has the usage.
+     * A gateway has one exchange open at a time. After any failure it sends a summary, with all its waiting calls as {@code asked}.
      *
-     * @param since when the call reached the gateway; among equal priorities the earliest goes first
-     * @param hold how long the provider wants no requests, after it has refused this one
-     * @param estimate the most tokens that it is expected to use, which count until a RecordUsage with the same id
-     * @param slots the most calls that the provider serves at once; 0: no limit
-     * @param quote its cost, which counts for as long as its tokens
+     * @param gateway tells one process from the others
+     * @param number counts the exchanges of that process
+     * @param summary null: the leader has answered all earlier requests
+     * @param withdrawn the ids of calls that will not be made
+     * @param ended is repeated unchanged until an exchange is answered, because the ledger recognises each sum of usage by its first call
      */
-    record AdmitModelCall(long id, StepKey step, String agent, String provider, SwarmBudget budget, Instant since,
-            Duration hold, long estimate, int slots, CallQuote quote) implements HivemindCommand {}
-
-    /**
-     * Names the admitted calls of one gateway that have not ended. The leader forgets a call that is not named every few seconds. Answer:
-     * Committed; fails as BudgetSpent while the swarm's budget is spent.
-     *
-     * @param gateway tells the reports of one process from those of the others
-     * @param recent its calls of the last minute if the rate is limited, which a new leader has to count
-     */
-    record ReportCalls(SwarmBudget budget, List<AdmitModelCall> inFlight, long gateway,
-            List<Recent> recent) implements HivemindCommand {
-        public ReportCalls {
-            recent = List.copyOf(recent);
+    record ExchangeCalls(long gateway, long number, SwarmBudget budget, ModelCalls.@Nullable Summary summary,
+            List<ModelCalls.Request> asked, List<Long> withdrawn,
+            List<ModelCalls.End> ended) implements HivemindCommand {
+        public ExchangeCalls {
+            asked = List.copyOf(asked);
+            withdrawn = List.copyOf(withdrawn);
+            ended = List.copyOf(ended);
         }
-
-        /** The calls that were admitted within one second. */
-        public record Recent(String provider, long secondsAgo, long calls) {}
     }
 
     /**
-     * Adds a call to the usage of its task, and of the swarm in that {@link SwarmBudget#period}. Key: id. Answer: Committed.
+     * Waits at most half a second for verdicts on a gateway's calls. A gateway repeats it for as long as it has calls, and the leader forgets the calls
+     * of a silent gateway. Answer: CallVerdicts.
      *
-     * @param step the path of the step that has made the call
-     * @param overloaded whether the provider has refused the call for its rate limit or its load
-     * @param basis that of the cost; null: {@link CostBasis#NONE}
+     * @param number that of the gateway's last exchange
      */
-    record RecordUsage(long id, String taskUid, String step, TokenUsage usage, long period, @Nullable String model,
-            @Nullable BigDecimal cost, boolean overloaded, @Nullable CostBasis basis) implements HivemindCommand {}
+    record AwaitVerdicts(long gateway, long number) implements HivemindCommand {}
 
     /**
      * Asks whether a step may call a tool of an MCP server, and uses up the approval if the call needs one. Key: id. Answer: CallAdmitted.

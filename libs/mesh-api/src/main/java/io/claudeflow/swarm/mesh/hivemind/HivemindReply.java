@@ -129,8 +129,19 @@ public sealed interface HivemindReply {
         public record Cost(BigDecimal spent, BigDecimal limit) {}
     }
 
-    /** The call waits for the rate limit. */
-    record CallQueued() implements HivemindReply {}
+    /**
+     * What the leader has decided about a gateway's calls since its last answer.
+     *
+     * @param wantsSummary whether the leader has missed an exchange, or has forgotten the gateway's calls
+     * @param budgetSpent why the swarm's budget allows no more calls; empty: it does
+     */
+    record CallVerdicts(List<ModelCalls.Grant> grants, List<ModelCalls.Refusal> refusals, boolean wantsSummary,
+            String budgetSpent) implements HivemindReply {
+        public CallVerdicts {
+            grants = List.copyOf(grants);
+            refusals = List.copyOf(refusals);
+        }
+    }
 
     /**
      * A page of a task's runs.

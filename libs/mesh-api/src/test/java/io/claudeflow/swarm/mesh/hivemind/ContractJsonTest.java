@@ -3,6 +3,7 @@ package io.claudeflow.swarm.mesh.hivemind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
 import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
@@ -63,13 +64,17 @@ class ContractJsonTest {
                 new HivemindCommand.ReadPresence(),
                 new HivemindCommand.CordonAgents(Set.of("u"), Duration.ofSeconds(30)),
                 new HivemindCommand.ReadDurations(), new HivemindCommand.ReadEvidence("t"),
-                new HivemindCommand.AdmitModelCall(1, STEP, "a-0", "p", new SwarmBudget(9L, Duration.ofDays(1), 50),
-                        Instant.EPOCH, Duration.ZERO, 0, 0, new CallQuote("m", BigDecimal.ONE, "USD")),
-                new HivemindCommand.RecordUsage(1, "t", "", new TokenUsage(1, 2, 3, 4), 5, null, null, false, null),
+                new HivemindCommand.ExchangeCalls(1, 2, new SwarmBudget(9L, Duration.ofDays(1), 50),
+                        new ModelCalls.Summary(List.of(), List.of(new ModelCalls.Recent("p", 3, 4))),
+                        List.of(new ModelCalls.Request(1, STEP, "a-0", "p", 0, Duration.ZERO, 0, 0,
+                                new CallQuote("m", BigDecimal.ONE, "USD"))),
+                        List.of(Long.MAX_VALUE),
+                        List.of(new ModelCalls.End(1, "t", "", new TokenUsage(1, 2, 3, 4), 5, null, null, false,
+                                null))),
                 new HivemindCommand.AdmitToolCall(1, STEP, "a-0", "docs", "delete", "{}", false, true, null),
                 new HivemindCommand.SetCosts("m", Map.of("k", Map.of("a-0", 1.5f)), Duration.ofSeconds(90)),
                 new HivemindCommand.ReadCredentials(),
-                new HivemindCommand.ReportCalls(SwarmBudget.NONE, List.of(), 0, List.of()),
+                new HivemindCommand.AwaitVerdicts(1, 2),
                 new HivemindCommand.ReadRegister("r"),
                 new HivemindCommand.WriteRegister("r", Long.MAX_VALUE, "v"));
         assertEquals(HivemindCommand.class.getPermittedSubclasses().length, commands.size(), "one of each");
@@ -105,7 +110,10 @@ class ContractJsonTest {
                 new HivemindReply.BusyAgents(Set.of("u")),
                 new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
                 new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2, null),
-                new HivemindReply.CallQueued(), new HivemindReply.Evidence("fails", "ok", "it passed", "", "", false),
+                new HivemindReply.CallVerdicts(
+                        List.of(new ModelCalls.Grant(1, new HivemindReply.CallAdmitted("n", 1, 2, null))),
+                        List.of(new ModelCalls.Refusal(2, ErrorCode.FORBIDDEN, "no")), true, ""),
+                new HivemindReply.Evidence("fails", "ok", "it passed", "", "", false),
                 new HivemindReply.FoundTasks(Set.of("t")),
                 new HivemindReply.Runs(List.of("each"), "{}", List.of("results/0f"), 3, true),
                 new HivemindReply.Artifacts(

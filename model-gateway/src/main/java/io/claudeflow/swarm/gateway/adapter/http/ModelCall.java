@@ -10,6 +10,7 @@ import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.Prices;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.llm.CostBasis;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
@@ -29,15 +30,12 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One call of a model. It waits for admission, sends the request until the provider answers, passes the answer on to the client, and records the usage.
  * The response ends only when the ledger has recorded the usage, so that the task's status and the task's next call both see that usage.
  */
 final class ModelCall {
-    private static final Logger LOG = LoggerFactory.getLogger(ModelCall.class);
     /** How long an answer waits for the ledger. After that, the usage is recorded later. */
     private static final int LEDGER_TIMEOUT_SECONDS = 10;
     /** The status in logs and metrics of a call whose client has left, as in nginx. */
@@ -51,8 +49,6 @@ final class ModelCall {
     /** A busy server rejects a connection within this time. If a connection is lost later, the server has probably worked on the request. */
     private static final Duration MAX_REFUSAL_DELAY = Duration.ofSeconds(15);
     private static final long TICK_MILLIS = 1_000;
-    /** The agent reports each change of a wait to the ledger, so it is told only of a state that has lasted this long. */
-    private static final Duration MIN_REPORTED_STATE = Duration.ofSeconds(5);
 
     private final Parts parts;
     private final GatewayCaller caller;
@@ -63,7 +59,7 @@ final class ModelCall {
     private final CallCost pricing;
     private final RetryRule retries;
     private final Instant waitingSince;
-    private final long startNanos = System.nanoTime();
+    private final WaitHints hints;
     private final Promise<Void> done = Promise.promise();
     private HivemindReply.CallAdmitted admitted = new HivemindReply.CallAdmitted("", 0, 0, null);
     private @Nullable Long firstFailureNanos;
@@ -79,8 +75,8 @@ final class ModelCall {
     private Admissions.@Nullable Turn turn;
     /** Whether the provider has begun to answer the present request. */
     private boolean accepted;
-    /** Why the call waits, as the client was last told; empty: it does not. */
-    private String waitReason = "";
+    /** The id under which the present request waits for its turn. */
+    private long requestId;
     /** The HTTP status of the provider's failure. It is present once the call has been handed over to the next provider. */
     private OptionalInt outageStatus = OptionalInt.empty();
 
@@ -101,6 +97,7 @@ final class ModelCall {
                 + (target.fallback() ? " (" + provider.host() + ")" : "");
         pricing = new CallCost(parts.prices(), provider.config(), request, modelLabel);
         waitingSince = parts.admissions().now();
+        hints = new WaitHints(parts, caller, provider);
     }
 
     /** Sends the answer or an error to the client, and then completes with true. Completes with false if the next provider has to answer instead. */
@@ -126,8 +123,9 @@ final class ModelCall {
         });
     }
 
-    /** Resets the request to the provider, so that the provider can stop working, for example when the client has disconnected. */
+    /** Ends the wait for a turn, or resets the request so that the provider can stop working, for example when the client has disconnected. */
     void abandon() {
+        parts.admissions().withdraw(requestId);
         var sent = upstream;
         if (sent != null && !response.ended()) {
             var _ = sent.reset();
@@ -153,27 +151,11 @@ final class ModelCall {
         }
     }
 
-    /** Tells the client in an interim response why the call waits, so that the task's status can show the reason. */
     private void reportWait() {
-        long now = parts.clock().nanos();
-        long lasted = turn == null ? System.nanoTime() - startNanos : now - sentNanos;
-        if (lasted < MIN_REPORTED_STATE.toNanos() || response.headWritten() || caller.gone()
-                || turn == null && accepted) {
-            return;
-        }
-        var perMinute = parts.admissions().requestsPerMinute();
-        var reason = turn != null
-                ? ""
-                : provider.availability()
-                        .delay(now)
-                        .map(delay -> "the provider " + provider.host() + " " + delay)
-                        .orElse(perMinute == null
-                                ? waitReason
-                                : "budget.requestsPerMinute allows " + perMinute + " calls a minute");
-        if (!reason.equals(waitReason)) {
-            waitReason = reason;
-            var _ = response
-                    .writeEarlyHints(MultiMap.caseInsensitiveMultiMap().add(GatewayProtocol.WAIT_REASON, reason));
+        if (turn != null) {
+            hints.sent(parts.clock().nanos() - sentNanos);
+        } else if (!accepted) {
+            hints.waits();
         }
     }
 
@@ -188,14 +170,19 @@ final class ModelCall {
         overloaded = false;
         long tokens = meter.estimate() + caller.attachmentTokens();
         var quote = pricing.quote(Math.max(0, tokens - request.maxOutput()), parts.admissions().now());
+        requestId = Admissions.newId();
         parts.admissions()
-                .admit(caller, provider, tokens, quote, waitingSince, hold)
+                .admit(new ModelCalls.Request(requestId, caller.run().step(), caller.agent(), provider.id(),
+                        waitingSince.toEpochMilli(), hold, tokens, provider.config().slots(), quote))
                 .<Void>compose(granted -> {
                     turn = granted;
                     sentNanos = parts.clock().nanos();
                     sleptBeforeRequest = parts.clock().slept();
-                    admitted = granted.budget();
+                    admitted = granted.grant().budget();
                     parts.metrics().admitted(System.nanoTime() - admissionStartNanos);
+                    if (caller.gone()) {
+                        return Future.failedFuture(GatewayCaller.left());
+                    }
                     var outage = provider.availability().outage(sentNanos);
                     if (outage.isPresent()) {
                         return endTurn(false).andThen(_ -> giveUp(outage.get())).mapEmpty();
@@ -204,6 +191,9 @@ final class ModelCall {
                             opened -> upstream = opened)).compose(this::onAnswer).mapEmpty();
                 })
                 .onFailure(this::onNoAnswer);
+        if (caller.gone()) {
+            abandon();
+        }
     }
 
     private Future<?> onAnswer(HttpClientResponse answer) {
@@ -376,10 +366,6 @@ final class ModelCall {
         cost = cost.add(Objects.requireNonNullElse(used.cost(), BigDecimal.ZERO));
         return parts.admissions()
                 .record(endingTurn, used, overloaded)
-                .onFailure(cause -> LOG.atWarn()
-                        .addKeyValue("tokens", usage.tokens())
-                        .setCause(cause)
-                        .log("usage was not recorded"))
                 .timeout(LEDGER_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .otherwiseEmpty();
     }

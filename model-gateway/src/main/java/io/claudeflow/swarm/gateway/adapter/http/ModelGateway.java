@@ -52,8 +52,6 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
     private final ToolCalls tools;
     private final TokenHandler<Caller> token;
     private final Router router;
-    /** Why the swarm's budget allows no call; empty: it does. */
-    private String budgetSpent = "";
     private int openRequests;
     private boolean stopping;
 
@@ -188,7 +186,7 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
 
     /** Reads the keys again, and finds out whether the models can be used. It makes no call that a provider would charge for. */
     public Future<NeuralReply.ModelStatus> refresh() {
-        parts.admissions().report().onComplete(spent -> budgetSpent = spent.result());
+        var budgetSpent = parts.admissions().report();
         return parts.vertx()
                 .executeBlocking(Executors.callable(parts.keys()::read), false)
                 .map(_ -> providers.trouble(parts.admissions().now())
