@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
@@ -11,12 +12,18 @@ import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.memory.TaskData;
+import io.claudeflow.swarm.mesh.memory.v1.DataReply;
+import io.claudeflow.swarm.mesh.memory.v1.DataRequest;
+import io.claudeflow.swarm.mesh.memory.v1.DataRequests;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -140,6 +147,88 @@ class TaskDataIT {
             var entries = Json.MAPPER.readTree(get(gateway.tokens.ofUser(), query).body()).path("entries");
             assertTrue(entries.size() == 1 && !entries.toString().contains("expires"), entries::toString);
         }
+    }
+
+    private static DataRequest reading(String path) {
+        return DataRequest.newBuilder().setPath("/v1/" + path).build();
+    }
+
+    private static DataRequest writing(String path, String content) {
+        return reading(path).toBuilder().setContent(ByteString.copyFromUtf8(content)).setTaskUid("b").build();
+    }
+
+    private static List<Integer> statuses(List<DataReply> replies) {
+        return replies.stream().map(DataReply::getStatus).toList();
+    }
+
+    @Test
+    void eachRequestOfABatchHasItsOwnRightsAndStatus() throws IOException, InterruptedException {
+        var person = gateway.tokens.ofUser();
+        var digest = Sha256.hex("batch");
+        put(person, "memory/swarm.reuse/batch/a", "{}", "Swarm-TTL", "3600");
+        put(person, "memory/team/private", "secret", "Swarm-Shared-With", "analyst-7");
+        put(tester, "logs/b/taken/1", "");
+        var requests = new LinkedHashMap<DataRequest, Integer>();
+        requests.put(reading("memory/swarm.reuse/batch/a"), 200);
+        requests.put(reading("memory/swarm.reuse/batch/b"), 404);
+        requests.put(reading("memory/team/private"), 404);
+        requests.put(reading("memory/swarm.corrections/ada/0"), 403);
+        requests.put(reading("memory/team/../private"), 400);
+        requests.put(reading("logs/b/taken/1"), 400);
+        requests.put(reading("recognitions/b/" + Sha256.hex("none")), 404);
+        requests.put(writing("memory/conversations/b/1", "text"), 201);
+        requests.put(writing("memory/results/" + digest, "batch"), 201);
+        requests.put(writing("memory/swarm.reuse/batch/b", "{}"), 400);
+        requests.put(writing("memory/team/private", "other"), 400);
+        requests.put(writing("logs/b/task/1", ""), 204);
+        requests.put(writing("logs/b/taken/1", "other"), 403);
+        requests.put(writing("logs/foreign/task/1", "text"), 403);
+        requests.put(writing("texts/b/" + digest, "text"), 204);
+        requests.put(writing("texts/foreign/" + digest, "text"), 403);
+        requests.put(writing("recognitions/b/" + digest, "{}"), 204);
+
+        var replies = gateway.batch(coder, List.copyOf(requests.keySet()));
+
+        assertEquals(List.copyOf(requests.values()), statuses(replies));
+        assertEquals("{}", replies.getFirst().getBody().toStringUtf8());
+        assertEquals("text", get(person, "conversations/b/1").body());
+        assertEquals("text", get(person, "swarm.texts/" + digest).body());
+        assertEquals("secret", get(person, "team/private").body());
+        assertTrue(gateway.metrics().contains("swarm_memory_requests_total{operation=\"text\",status=\"403\"}"));
+        Awaitility.await()
+                .until(() -> get(person, "swarm.reuse/batch/a").headers().firstValueAsLong("Swarm-TTL").orElseThrow(),
+                        seconds -> seconds > Duration.ofDays(99).toSeconds());
+    }
+
+    @Test
+    void aBatchAndItsAnswerAreLimited() throws IOException, InterruptedException {
+        put(gateway.tokens.ofUser(), "memory/team/long", "x".repeat(600_000));
+
+        assertEquals(List.of(200, 200, 503),
+                statuses(gateway.batch(coder, Collections.nCopies(3, reading("memory/team/long")))));
+        var tooMany = DataRequests.newBuilder()
+                .addAllRequests(Collections.nCopies(TaskData.MAX_BATCH + 1, reading("memory/a/b")));
+        assertTrue(gateway
+                .send("POST", TaskData.BATCH_PATH, coder,
+                        new String(tooMany.build().toByteArray(), StandardCharsets.US_ASCII))
+                .body()
+                .contains("too many"));
+        assertEquals(400, gateway.send("POST", TaskData.BATCH_PATH, coder, "noise").statusCode());
+        assertEquals(401, gateway.send("POST", TaskData.BATCH_PATH, "noise", "").statusCode());
+    }
+
+    @Test
+    void aRefusedResultDoesNotKeepTheOthersFromBeingKept() {
+        var items = Stream.of(new MemoryCommand.KeepResult("bus/lost", "head and tail", true),
+                new MemoryCommand.KeepResult("bus/whole", "answer", false))
+                .map(result -> new MemoryCommand.KeepForReuse.Item(result, List.of(), null))
+                .toList();
+
+        var outcomes = ((MemoryReply.Outcomes) gateway.ask(new MemoryCommand.KeepForReuse(items))).items();
+
+        assertEquals(ErrorCode.NOT_FOUND, outcomes.getFirst().failure());
+        assertEquals(MemoryReply.Outcome.DONE, outcomes.getLast());
+        assertTrue(get(coder, "swarm.reuse/bus/whole").body().contains("answer"));
     }
 
     @Test

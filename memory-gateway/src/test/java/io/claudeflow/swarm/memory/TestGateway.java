@@ -22,6 +22,11 @@ import io.claudeflow.swarm.mesh.memory.MemoryChannels;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
+import io.claudeflow.swarm.mesh.memory.TaskData;
+import io.claudeflow.swarm.mesh.memory.v1.DataReplies;
+import io.claudeflow.swarm.mesh.memory.v1.DataReply;
+import io.claudeflow.swarm.mesh.memory.v1.DataRequest;
+import io.claudeflow.swarm.mesh.memory.v1.DataRequests;
 import io.claudeflow.swarm.mesh.token.Tokens;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -160,6 +165,15 @@ final class TestGateway implements AutoCloseable {
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    List<DataReply> batch(String token, List<DataRequest> requests) throws IOException, InterruptedException {
+        var body = DataRequests.newBuilder().addAllRequests(requests).build().toByteArray();
+        var answer = client.send(request(TaskData.BATCH_PATH).header("Authorization", "Bearer " + token)
+                .POST(BodyPublishers.ofByteArray(body))
+                .build(), BodyHandlers.ofByteArray());
+        assertTrue(answer.statusCode() == 200, () -> "status " + answer.statusCode());
+        return DataReplies.parseFrom(answer.body()).getRepliesList();
     }
 
     InetSocketAddress address() {

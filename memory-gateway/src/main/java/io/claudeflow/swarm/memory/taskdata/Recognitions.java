@@ -1,7 +1,5 @@
 package io.claudeflow.swarm.memory.taskdata;
 
-import io.claudeflow.swarm.kit.error.ErrorCode;
-import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.entry.Entry;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Labels;
@@ -9,6 +7,7 @@ import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Stores the recognised texts of pictures. They lie among the kept results, so they last as long and are erased with them, but they go first when
@@ -38,14 +37,16 @@ public final class Recognitions {
                 .mapEmpty();
     }
 
-    /** Reads a recognition, and renews its expiry. Fails with NotFound. */
-    public Future<byte[]> read(String key) {
-        return entries.read(id(key))
-                .map(found -> found.filter(Recognitions::isRecognition)
-                        .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND, "no recognition has the key " + key))
-                        .value()
-                        .bytes())
-                .compose(json -> results.renewForReuse(id(key)).otherwise(false).map(json));
+    /** Reads a recognition, and renews its expiry. Empty: no recognition has the key. */
+    public Future<Optional<byte[]>> read(String key) {
+        var id = id(key);
+        return entries.read(id).compose(found -> {
+            var kept = found.filter(Recognitions::isRecognition);
+            var json = kept.map(entry -> entry.value().bytes());
+            return kept.filter(results::needsRenewal).isPresent()
+                    ? results.renewForReuse(id).otherwise(false).map(json)
+                    : Future.succeededFuture(json);
+        });
     }
 
     /** Deletes the oldest recognitions until so many bytes are freed, or none is left. Completes with the freed bytes. */

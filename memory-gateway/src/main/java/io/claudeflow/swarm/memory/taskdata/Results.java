@@ -155,13 +155,18 @@ public final class Results implements DataKind {
                 () -> entries.update(new EntryId(ItemSettings.REUSE_NAMESPACE, key), _ -> entry));
     }
 
+    /** Whether {@link #renewForReuse} would write the entry. */
+    public boolean needsRenewal(Entry kept) {
+        return kept.expires() instanceof Instant expires
+                && expires.isBefore(entries.now().plus(REUSE_RETENTION).minus(RENEWAL_INTERVAL));
+    }
+
     /** Renews the expiry of an item's result, which a step has just read. It writes at most once a day. */
     public Future<Boolean> renewForReuse(EntryId id) {
         var renewed = entries.now().plus(REUSE_RETENTION);
         return entries.head(id)
                 .compose(found -> found.map(Listed::stored)
-                        .filter(stored -> stored.entry().expires() instanceof Instant expires
-                                && expires.isBefore(renewed.minus(RENEWAL_INTERVAL)))
+                        .filter(stored -> needsRenewal(stored.entry()))
                         .map(stored -> entries.expire(id, stored.version(), renewed))
                         .orElseGet(() -> Future.succeededFuture(false)));
     }

@@ -3,10 +3,7 @@ package io.claudeflow.swarm.agent.adapter.memory;
 import io.claudeflow.swarm.agent.artifact.ArtifactStore;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +14,10 @@ public record MemoryArtifacts(Context context, MemoryClient memory) implements A
 
     @Override
     public Future<byte[]> send(String path, byte @Nullable [] content, Consumer<String> warnings) {
-        return Future.future(answer -> context.runOnContext(_ -> memory
-                .send(content == null ? HttpMethod.GET : HttpMethod.PUT, path, Map.of(),
-                        content == null ? Buffer.buffer() : Buffer.buffer(content), DEADLINE)
-                .onSuccess(reply -> Optional.ofNullable(reply.warning()).ifPresent(warnings))
-                .compose(MemoryClient.Reply::content)
-                .onComplete(answer)));
+        return Future.future(answer -> context
+                .runOnContext(_ -> (content == null ? memory.get(path, DEADLINE) : memory.put(path, content, DEADLINE))
+                        .onSuccess(reply -> Optional.ofNullable(reply.warning()).ifPresent(warnings))
+                        .compose(MemoryClient.Reply::content)
+                        .onComplete(answer)));
     }
 }

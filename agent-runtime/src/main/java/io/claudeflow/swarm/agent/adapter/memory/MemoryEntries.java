@@ -32,7 +32,8 @@ public record MemoryEntries(MemoryClient memory) implements SharedEntries {
     @Override
     public Future<Void> archive(String taskUid, String key, String type, String text) {
         return memory
-                .whileBusy(() -> memory.putTaskData(taskUid, path(key), type, Buffer.buffer(text), DEADLINE)
+                .whileBusy(() -> memory
+                        .putTaskData(taskUid, path(key), type, text.getBytes(StandardCharsets.UTF_8), DEADLINE)
                         .compose(MemoryClient.Reply::content))
                 .mapEmpty();
     }

@@ -9,11 +9,9 @@ import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Map;
 
 /** Stores logs in the shared memory. While that is away, results do not wait for it. Used on one Vert.x context. */
 public final class MemoryLogs implements LogStore {
@@ -66,7 +64,7 @@ public final class MemoryLogs implements LogStore {
     }
 
     private Future<Void> send(Upload upload) {
-        return memory.send(HttpMethod.PUT, upload.path(), Map.of(), upload.content(), REQUEST_TIMEOUT)
+        return memory.put(upload.path(), upload.content().getBytes(), REQUEST_TIMEOUT)
                 .compose(MemoryClient.Reply::content)
                 .mapEmpty();
     }

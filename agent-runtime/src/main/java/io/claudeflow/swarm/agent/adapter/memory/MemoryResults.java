@@ -10,6 +10,7 @@ import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
@@ -31,7 +32,7 @@ public record MemoryResults(MemoryClient memory) implements ResultStore {
     public Future<Void> keep(String taskUid, String name, byte[] result) {
         return memory
                 .putTaskData(taskUid, PATH + name, "task-result",
-                        Buffer.buffer(result), DEADLINE)
+                        result, DEADLINE)
                 .compose(reply -> reply.succeeded() || reply.body().toString().contains('"' + THERE_ALREADY + '"')
                         ? Future.succeededFuture()
                         : reply.refused());
@@ -40,8 +41,8 @@ public record MemoryResults(MemoryClient memory) implements ResultStore {
     @Override
     public Future<Void> keepText(String taskUid, String content, String text) {
         return memory
-                .send(HttpMethod.PUT, StoredText.PATH + "/" + AttemptLog.owner(taskUid) + "/" + content, Map.of(),
-                        Buffer.buffer(text), TEXT_DEADLINE)
+                .put(StoredText.PATH + "/" + AttemptLog.owner(taskUid) + "/" + content,
+                        text.getBytes(StandardCharsets.UTF_8), TEXT_DEADLINE)
                 .compose(MemoryClient.Reply::content)
                 .mapEmpty();
     }

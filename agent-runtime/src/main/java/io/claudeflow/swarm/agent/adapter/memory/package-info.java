@@ -1,4 +1,4 @@
-/** Stores long results in the swarm's shared memory, over HTTP. Runs on the agent's event loop. */
+/** Reads and stores the data of tasks in the swarm's shared memory, over HTTP. Runs on the agent's event loop. */
 @NullMarked
 package io.claudeflow.swarm.agent.adapter.memory;
 

@@ -39,7 +39,7 @@ public record ReusableResults(LedgerView view, SharedMemory memory) {
             return Future.succeededFuture(report);
         }
         return memory
-                .send(new MemoryCommand.KeepForReuse(
+                .keepForReuse(new MemoryCommand.KeepForReuse.Item(
                         new MemoryCommand.KeepResult(name.get() + "/" + output.getReuseKey(), report.getValue(),
                                 report.getTruncated()),
                         List.copyOf(output.getWarningsList()), doubts(output.getSources())))

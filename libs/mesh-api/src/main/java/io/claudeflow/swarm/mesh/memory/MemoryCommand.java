@@ -31,9 +31,15 @@ public sealed interface MemoryCommand {
      */
     record KeepResult(String key, String result, boolean truncated) implements MemoryCommand {}
 
-    /** Keeps the result of an item for later tasks. Its key is {@code NAME/DIGEST}. Answer: Kept. Fails when the memory is full. */
-    record KeepForReuse(KeepResult result, List<String> warnings,
-            @Nullable List<String> doubts) implements MemoryCommand {}
+    /** Keeps the results of items for later tasks, each independently of the others. Answer: Outcomes. */
+    record KeepForReuse(List<Item> items) implements MemoryCommand {
+        public KeepForReuse {
+            items = List.copyOf(items);
+        }
+
+        /** @param result its key is {@code NAME/DIGEST} */
+        public record Item(KeepResult result, List<String> warnings, @Nullable List<String> doubts) {}
+    }
 
     /** Begins to delete what deleted tasks and abandoned uploads have left, unless that is under way. Answer: Swept. */
     record SweepTaskData() implements MemoryCommand {}

@@ -1,11 +1,13 @@
 package io.claudeflow.swarm.mesh.memory;
 
+import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.mesh.artifact.FileSpace;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Answers of a memory gateway. */
 public sealed interface MemoryReply {
@@ -17,6 +19,18 @@ public sealed interface MemoryReply {
      * @param reads      the number of reads through this gateway since the last answer
      */
     record Kept(long size, long storedSize, long version, long reads) implements MemoryReply {}
+
+    /** What has become of each item of a command, in their order. */
+    record Outcomes(List<Outcome> items) implements MemoryReply {
+        public Outcomes {
+            items = List.copyOf(items);
+        }
+    }
+
+    /** @param failure null: the item is done, and there is no message */
+    record Outcome(@Nullable ErrorCode failure, String message) {
+        public static final Outcome DONE = new Outcome(null, "");
+    }
 
     /** The names of the uploads that the memory no longer has. */
     record LostUploads(List<String> names) implements MemoryReply {

@@ -23,5 +23,11 @@ public final class TaskData {
     /** A row of {@code swarm extract} with a higher number stores its log and its conversation only if it fails or is redone. */
     public static final int LOGGED_ROWS = 10_000;
 
+    /** The path to which an agent posts several requests at once, as {@link io.claudeflow.swarm.mesh.memory.v1.DataRequests}. */
+    public static final String BATCH_PATH = "/v1/agent-batch";
+
+    /** The most requests in such a batch. */
+    public static final int MAX_BATCH = 64;
+
     private TaskData() {}
 }

@@ -10,6 +10,7 @@ import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Labels;
 import io.claudeflow.swarm.memory.entry.Value;
 import io.claudeflow.swarm.memory.knowledge.Findings;
+import io.claudeflow.swarm.memory.store.Batches;
 import io.claudeflow.swarm.memory.store.DeclaredEntries;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.DeclaredEntry;
@@ -79,8 +80,8 @@ public final class DeclaredEntriesServer {
             }
             case MemoryCommand.KeepResult result -> results.keep(result)
                     .map(kept -> new MemoryReply.Kept(kept.entry().value().size(), kept.size(), kept.version(), 0));
-            case MemoryCommand.KeepForReuse reuse -> results.keep(reuse)
-                    .map(kept -> new MemoryReply.Kept(kept.entry().value().size(), kept.size(), kept.version(), 0));
+            case MemoryCommand.KeepForReuse(var items) ->
+                Batches.run(items, results::keepForReuse).map(MemoryReply.Outcomes::new);
             case MemoryCommand.SweepEntries(var uids) -> entries.sweep(uids).map(MemoryReply.Swept::new);
             case MemoryCommand.SweepTaskData() -> inBackground(data.sweep().round());
             case MemoryCommand.PruneArtifacts(var uid, var finished) ->

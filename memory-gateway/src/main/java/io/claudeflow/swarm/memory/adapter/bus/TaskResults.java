@@ -14,6 +14,7 @@ import io.claudeflow.swarm.memory.taskdata.Results;
 import io.claudeflow.swarm.mesh.agent.HeadAndTail;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.MemoryCommand;
+import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
@@ -40,14 +41,18 @@ public final class TaskResults {
                 Condition.NONE)).map(Memory.Written::stored);
     }
 
-    Future<Stored> keep(MemoryCommand.KeepForReuse command) {
-        return whole(command.result())
-                .map(bytes -> Json
-                        .write(new ItemSettings.Kept(new String(bytes, StandardCharsets.UTF_8), command.warnings(),
-                                command.doubts())))
-                .compose(json -> results.keepForReuse(command.result().key(),
+    /** Fails only for a defect. */
+    Future<MemoryReply.Outcome> keepForReuse(MemoryCommand.KeepForReuse.Item item) {
+        return whole(item.result())
+                .map(bytes -> Json.write(
+                        new ItemSettings.Kept(new String(bytes, StandardCharsets.UTF_8), item.warnings(),
+                                item.doubts())))
+                .compose(json -> results.keepForReuse(item.result().key(),
                         new Value("application/json", json.getBytes(StandardCharsets.UTF_8))))
-                .map(Memory.Written::stored);
+                .compose(_ -> Future.succeededFuture(MemoryReply.Outcome.DONE),
+                        cause -> cause instanceof SwarmException refusal
+                                ? Future.succeededFuture(new MemoryReply.Outcome(refusal.code(), refusal.getMessage()))
+                                : Future.failedFuture(cause));
     }
 
     private Future<byte[]> whole(MemoryCommand.KeepResult command) {

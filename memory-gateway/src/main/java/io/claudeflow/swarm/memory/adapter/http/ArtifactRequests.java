@@ -71,13 +71,14 @@ public final class ArtifactRequests {
 
     /** By the names of their routes. */
     Map<String, Endpoint> endpoints() {
-        Endpoint readPart = (routing, _, _) -> artifacts.get(run(routing), number(routing, "part"))
+        Endpoint readPart = (routing, _, _) -> artifacts.get(run(routing), number(routing.pathParams(), "part"))
                 .map(ArtifactRequests::bytes);
-        Endpoint writePart = (routing, _, body) -> artifacts.put(run(routing), number(routing, "part"), body.getBytes())
+        Endpoint writePart = (routing, _, body) -> artifacts
+                .put(run(routing), number(routing.pathParams(), "part"), body.getBytes())
                 .map(DONE);
         Endpoint complete = (routing, caller, body) -> complete(routing, caller, JsonFields.of(body));
         Endpoint writeUpload = (routing, _, body) -> uploads
-                .put(run(routing).taskUid(), number(routing, "part"), body.getBytes(), holder(routing))
+                .put(run(routing).taskUid(), number(routing.pathParams(), "part"), body.getBytes(), holder(routing))
                 .map(DONE);
         var endpoints = new HashMap<>(Map.<String, Endpoint>of("GET " + TASK, (routing, _, _) -> list(routing), //
                 "GET " + PART, readPart, "PUT " + PART, forHolder(writePart), "PUT " + ARCHIVE, forHolder(complete), //
@@ -113,7 +114,7 @@ public final class ArtifactRequests {
     private Endpoint forHolder(Endpoint write) {
         return (routing, caller,
                 body) -> (caller instanceof Caller.Agent agent
-                        ? tasks.requireHolder(segment(routing, "task", NAME), agent.name())
+                        ? tasks.requireHolder(segment(routing.pathParams(), "task", NAME), agent.name())
                         : Future.<Void>succeededFuture())
                         .compose(_ -> write.answer(routing, caller, body));
     }
@@ -121,7 +122,7 @@ public final class ArtifactRequests {
     private Future<HttpReply> list(RoutingContext routing) {
         boolean changes = "true".equals(QueryParameters.of(routing).get("changes"));
         return recorded
-                .list(segment(routing, "task", NAME), subtasks(routing),
+                .list(segment(routing.pathParams(), "task", NAME), subtasks(routing),
                         "true".equals(QueryParameters.of(routing).get("outvoted")))
                 .map(all -> HttpReply.json(200,
                         new StoredArchive.Listing(all.stream()
@@ -130,7 +131,8 @@ public final class ArtifactRequests {
     }
 
     private Future<HttpReply> pin(RoutingContext routing, byte @Nullable [] value) {
-        return artifacts.pin(segment(routing, "task", NAME), segment(routing, "name", NAME), value)
+        return artifacts
+                .pin(segment(routing.pathParams(), "task", NAME), segment(routing.pathParams(), "name", NAME), value)
                 .map(ArtifactRequests::bytes);
     }
 
@@ -166,20 +168,23 @@ public final class ArtifactRequests {
                 .collect(Collectors.toSet());
     }
 
-    static Artifacts.Run run(RoutingContext routing) {
-        if (routing.pathParam("upload") != null) {
-            return Uploads.run(segment(routing, "upload", DIGEST));
-        }
-        return new Artifacts.Run(segment(routing, "task", NAME), segment(routing, "step", NAME),
-                number(routing, "attempt"));
+    private static Artifacts.Run run(RoutingContext routing) {
+        return routing.pathParam("upload") == null
+                ? run(routing.pathParams())
+                : Uploads.run(segment(routing.pathParams(), "upload", DIGEST));
     }
 
-    private static int number(RoutingContext routing, String name) {
-        return Integer.parseInt(segment(routing, name, NUMBER));
+    /** @param path the parameters of a request's path */
+    static Artifacts.Run run(Map<String, String> path) {
+        return new Artifacts.Run(segment(path, "task", NAME), segment(path, "step", NAME), number(path, "attempt"));
     }
 
-    private static String segment(RoutingContext routing, String name, Pattern allowed) {
-        var value = Objects.requireNonNull(routing.pathParam(name));
+    private static int number(Map<String, String> path, String name) {
+        return Integer.parseInt(segment(path, name, NUMBER));
+    }
+
+    private static String segment(Map<String, String> path, String name, Pattern allowed) {
+        var value = Objects.requireNonNull(path.get(name));
         if (!allowed.matcher(value).matches()) {
             throw new SwarmException(ErrorCode.INVALID, name + ": '" + value + "' does not match " + allowed);
         }

@@ -16,7 +16,7 @@ import java.util.HexFormat;
  * into {@code a/b}, and {@code %2e%2e} into another namespace.
  */
 final class EntryPath {
-    private static final String ENTRIES = "/v1/memory/";
+    static final String ENTRIES = "/v1/memory/";
     /** For the router. They have no groups, because it would decode these. */
     static final String ENTRY_PATTERN = "(?s)" + ENTRIES + "[^/]*+/.*+";
     static final String NAMESPACE_PATTERN = ENTRIES + "[^/]*+";

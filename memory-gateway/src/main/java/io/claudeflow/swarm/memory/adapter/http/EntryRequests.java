@@ -49,19 +49,20 @@ final class EntryRequests {
         });
     }
 
-    Future<Void> read(HttpServerRequest request, Caller caller, EntryId id, boolean wanted) {
+    /** Answers a GET or a HEAD, and completes with the entry. */
+    Future<Stored> read(HttpServerRequest request, Caller caller, EntryId id, boolean wanted) {
         var condition = EntryHeaders.condition(request.headers());
         return find(caller, id, condition).compose(stored -> {
             var response = request.response().putHeader(HttpHeaders.CACHE_CONTROL, PRIVATE);
             if (condition.excludes(stored.version())) {
                 response.headers().set(EntryHeaders.ETAG, EntryHeaders.etag(stored));
-                return response.setStatusCode(304).end();
+                return response.setStatusCode(304).end().map(stored);
             }
             EntryHeaders.write(stored, clock.instant(), response.headers());
             var value = stored.entry().value().bytes();
-            return wanted
+            return (wanted
                     ? response.end(Buffer.buffer(value))
-                    : response.putHeader("Content-Length", String.valueOf(value.length)).end();
+                    : response.putHeader("Content-Length", String.valueOf(value.length)).end()).map(stored);
         });
     }
 

@@ -110,11 +110,16 @@ public final class MemoryApi {
         serve("GET /v1/namespaces", Operation.LIST,
                 (routing, caller, _) -> memory.namespaces(caller, routing.request().getParam("after", ""))
                         .map(names -> HttpReply.json(200, Map.of("namespaces", names))));
-        serve(TaskDataRequests.PUT_LOG, Operation.LOG, taskData::putLog);
-        serve(TaskDataRequests.PUT_TEXT, Operation.TEXT, taskData::putText);
-        serve(TaskDataRequests.PUT_RECOGNITION, Operation.TEXT, taskData::putRecognition);
+        serve(TaskDataRequests.PUT_LOG, Operation.LOG,
+                (routing, caller, body) -> taskData.putLog(routing.pathParams(), caller, body.getBytes()));
+        serve(TaskDataRequests.PUT_TEXT, Operation.TEXT,
+                (routing, caller, body) -> taskData.putText(routing.pathParams(), caller, body.getBytes()));
+        serve(TaskDataRequests.PUT_RECOGNITION, Operation.TEXT,
+                (routing, caller, body) -> taskData.putRecognition(routing.pathParams(), caller, body.getBytes()));
         serve(TaskDataRequests.GET_RECOGNITION, Operation.TEXT,
-                (routing, caller, _) -> taskData.getRecognition(routing, caller));
+                (routing, caller, _) -> taskData.getRecognition(routing.pathParams(), caller));
+        var batches = new AgentBatches(memory, taskData, meters);
+        serve(AgentBatches.ROUTE, Operation.BATCH, (_, caller, body) -> batches.answer(caller, body));
         router.route(OpenApiDocument.PATH).useNormalizedPath(false).handler(new OpenApiDocument(MemoryApi.class));
         serve(router.route(), _ -> Operation.OTHER);
         ProblemHandler.install(router, (_, cause) -> problem(cause));
@@ -199,7 +204,7 @@ public final class MemoryApi {
         }
         return switch (operation(routing)) {
             case GET -> get(entries, request, caller, EntryPath.of(path));
-            case HEAD -> entries.read(request, caller, EntryPath.of(path), false);
+            case HEAD -> entries.read(request, caller, EntryPath.of(path), false).mapEmpty();
             case PUT -> put(entries, request, caller, EntryPath.of(path));
             case PATCH -> entries.write(request, caller, EntryPath.of(path), Edits::merge);
             case APPEND -> entries.write(request, caller, EntryPath.of(path),
@@ -214,10 +219,12 @@ public final class MemoryApi {
     }
 
     private Future<Void> get(EntryRequests entries, HttpServerRequest request, Caller caller, EntryId id) {
-        var answered = entries.read(request, caller, id, true);
-        return TaskDataRequests.isReuse(caller, id)
-                ? answered.compose(_ -> store.call(() -> taskData.renewResult(id)))
-                : answered;
+        return entries.read(request, caller, id, true).map(stored -> {
+            if (TaskDataRequests.isReuse(caller, id)) {
+                store.run(() -> taskData.used(caller, id, stored));
+            }
+            return null;
+        });
     }
 
     private Future<Void> put(EntryRequests entries, HttpServerRequest request, Caller caller, EntryId id) {

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.memory.artifact.Artifacts;
 import io.claudeflow.swarm.memory.artifact.BucketFolders;
 import io.claudeflow.swarm.memory.entry.EntryId;
+import io.claudeflow.swarm.memory.entry.Stored;
 import io.claudeflow.swarm.memory.port.TaskDirectory;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.taskdata.ItemTexts;
@@ -21,8 +22,9 @@ import io.claudeflow.swarm.mesh.token.Caller;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -70,13 +72,18 @@ public final class TaskDataRequests {
         if (uid == null) {
             return null;
         }
-        if (!ArtifactRequests.NAME.matcher(uid).matches()) {
-            throw new SwarmException(ErrorCode.INVALID,
-                    TaskData.TASK_HEADER + ": '" + uid + "' is not the UID of a task");
-        }
         if (UNSUPPORTED_HEADERS.stream().anyMatch(headers::contains)) {
             throw new SwarmException(ErrorCode.INVALID,
                     TaskData.TASK_HEADER + ": does not go with any of " + String.join(", ", UNSUPPORTED_HEADERS));
+        }
+        return checkedUid(uid);
+    }
+
+    /** Throws Invalid unless the text can be the UID of a task. */
+    static String checkedUid(String uid) {
+        if (!ArtifactRequests.NAME.matcher(uid).matches()) {
+            throw new SwarmException(ErrorCode.INVALID,
+                    TaskData.TASK_HEADER + ": '" + uid + "' is not the UID of a task");
         }
         return uid;
     }
@@ -92,30 +99,38 @@ public final class TaskDataRequests {
         return caller instanceof Caller.Agent && id.namespace().equals(ItemSettings.REUSE_NAMESPACE);
     }
 
-    /** It never fails, because the step has its result, and the next use tries again. */
-    Future<Void> renewResult(EntryId id) {
-        return results.renewForReuse(id).<Void>mapEmpty().otherwiseEmpty();
+    /** Renews the expiry of an entry that a step reuses. A failure is ignored, because the step has its result, and the next use tries again. */
+    void used(Caller caller, EntryId id, Stored read) {
+        if (isReuse(caller, id) && results.needsRenewal(read.entry())) {
+            var _ = results.renewForReuse(id);
+        }
     }
 
-    Future<HttpReply> putText(RoutingContext routing, Caller caller, Buffer body) {
-        return onText(routing, caller,
-                (taskUid, content) -> texts.put(taskUid, content, body.getBytes()).map(ArtifactRequests.DONE));
+    Future<HttpReply> putText(Map<String, String> path, Caller caller, byte[] body) {
+        return onText(path, caller,
+                (taskUid, content) -> texts.put(taskUid, content, body).map(ArtifactRequests.DONE));
     }
 
-    Future<HttpReply> putRecognition(RoutingContext routing, Caller caller, Buffer body) {
-        return onText(routing, caller, (_, key) -> recognitions.put(key, body.getBytes()).map(ArtifactRequests.DONE));
+    Future<HttpReply> putRecognition(Map<String, String> path, Caller caller, byte[] body) {
+        return onText(path, caller, (_, key) -> recognitions.put(key, body).map(ArtifactRequests.DONE));
     }
 
-    Future<HttpReply> getRecognition(RoutingContext routing, Caller caller) {
-        return onText(routing, caller, (_, key) -> recognitions.read(key)
-                .map(json -> HttpReply.of(200, "application/json", Buffer.buffer(json))));
+    Future<HttpReply> getRecognition(Map<String, String> path, Caller caller) {
+        return findRecognition(path, caller)
+                .map(found -> found.map(json -> HttpReply.of(200, "application/json", Buffer.buffer(json)))
+                        .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND,
+                                "no recognition has the key " + path.get("content"))));
+    }
+
+    Future<Optional<byte[]>> findRecognition(Map<String, String> path, Caller caller) {
+        return onText(path, caller, (_, key) -> recognitions.read(key));
     }
 
     /** @param request gets the UID of the task and the digest in the path, if the caller works for that task */
-    private Future<HttpReply> onText(RoutingContext routing, Caller caller,
-            BiFunction<String, String, Future<HttpReply>> request) {
-        var taskUid = String.valueOf(routing.pathParam("task"));
-        var content = String.valueOf(routing.pathParam("content"));
+    private <T> Future<T> onText(Map<String, String> path, Caller caller,
+            BiFunction<String, String, Future<T>> request) {
+        var taskUid = String.valueOf(path.get("task"));
+        var content = String.valueOf(path.get("content"));
         if (!ArtifactRequests.NAME.matcher(taskUid).matches() || !DIGEST.matcher(content).matches()) {
             throw new SwarmException(ErrorCode.INVALID,
                     "the path of a text needs the UID of a task, and a SHA-256 in hexadecimal");
@@ -133,10 +148,10 @@ public final class TaskDataRequests {
                 : Future.succeededFuture(true);
     }
 
-    Future<HttpReply> putLog(RoutingContext routing, Caller caller, Buffer body) {
-        var run = ArtifactRequests.run(routing);
+    Future<HttpReply> putLog(Map<String, String> path, Caller caller, byte[] body) {
+        var run = ArtifactRequests.run(path);
         return hasRunStep(caller, run.taskUid())
-                .compose(mayBegin -> logs.put(caller, run.taskUid(), run.step(), run.attempt(), body.getBytes(),
+                .compose(mayBegin -> logs.put(caller, run.taskUid(), run.step(), run.attempt(), body,
                         mayBegin))
                 .map(ArtifactRequests.DONE);
     }

@@ -492,6 +492,17 @@ paths:
       responses:
         '204': {description: The picture has a recognition.}
         default: {$ref: '#/components/responses/refused'}
+  /v1/agent-batch:
+    post:
+      operationId: agentBatch
+      summary: Takes up to 64 requests of an agent at once. Agents call this.
+      description: |
+        The requests read entries and recognitions, or store the data of tasks. Each has the rights and the status that it has by itself. The bodies are the
+        messages DataRequests and DataReplies of `swarm.memory.v1`.
+      requestBody: {content: {application/x-protobuf: {}}}
+      responses:
+        '200': {description: A reply for each request., content: {application/x-protobuf: {}}}
+        default: {$ref: '#/components/responses/refused'}
   /v1/openapi.yaml:
     get:
       operationId: description
