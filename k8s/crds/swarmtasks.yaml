@@ -657,6 +657,12 @@ spec:
                   false: what does not depend on it goes on, and the task fails in
                   the end. Default true.'
                 type: boolean
+              flex:
+                description: Whether calls of language models use the flex tier of
+                  OpenAI or Gemini, which costs half as much and may take minutes
+                  for each call. A model without that tier is refused. It also applies
+                  to the calls of scripts, and to the tasks that this one submits.
+                type: boolean
               heartbeatTimeout:
                 description: 'How long a running script may say nothing (no output,
                   progress or checkpoint), for example 5m; then the attempt is ended.
@@ -1905,10 +1911,11 @@ spec:
             && (has(self.spec.executorRuntime) ? has(oldSelf.spec.executorRuntime)
             && self.spec.executorRuntime == oldSelf.spec.executorRuntime : !has(oldSelf.spec.executorRuntime))
             && (has(self.spec.failFast) ? has(oldSelf.spec.failFast) && self.spec.failFast
-            == oldSelf.spec.failFast : !has(oldSelf.spec.failFast)) && (has(self.spec.heartbeatTimeout)
-            ? has(oldSelf.spec.heartbeatTimeout) && self.spec.heartbeatTimeout ==
-            oldSelf.spec.heartbeatTimeout : !has(oldSelf.spec.heartbeatTimeout)) &&
-            (has(self.spec.inputs) ? has(oldSelf.spec.inputs) && self.spec.inputs
+            == oldSelf.spec.failFast : !has(oldSelf.spec.failFast)) && (has(self.spec.flex)
+            ? has(oldSelf.spec.flex) && self.spec.flex == oldSelf.spec.flex : !has(oldSelf.spec.flex))
+            && (has(self.spec.heartbeatTimeout) ? has(oldSelf.spec.heartbeatTimeout)
+            && self.spec.heartbeatTimeout == oldSelf.spec.heartbeatTimeout : !has(oldSelf.spec.heartbeatTimeout))
+            && (has(self.spec.inputs) ? has(oldSelf.spec.inputs) && self.spec.inputs
             == oldSelf.spec.inputs : !has(oldSelf.spec.inputs)) && (has(self.spec.languageModels)
             ? has(oldSelf.spec.languageModels) && self.spec.languageModels == oldSelf.spec.languageModels
             : !has(oldSelf.spec.languageModels)) && (has(self.spec.network) ? has(oldSelf.spec.network)

@@ -64,7 +64,7 @@ class Swarm:
             sandbox: bool | None = None, network: bool | None = None, repo: str | None = None, pull_request: bool = False, token_env: str | None = None,
             at_once: bool = False, patch_review: bool = True, repairs: int | None = None, require_proof: bool = False, parts: int | None = None,
             model: Texts = None, endpoint: Texts = None, key_env: Texts = None, context: Sizes = None, max_cost: float | None = None,
-            progress: Progress = show_line) -> _fix.Fix:
+            flex: bool = False, progress: Progress = show_line) -> _fix.Fix:
         """Makes the shell command `check` pass in a copy of the folder, and returns the verdict and the patch.
 
         The keywords are the options of `swarm fix`, and have its defaults. Raises TaskFailed if no patch has passed, or its subclass Unfinished if one has made progress.
@@ -76,14 +76,14 @@ class Swarm:
                   "sandbox": sandbox, "network": network, "repo": repo, "pull-request": pull_request or None, "token-env": token_env,
                   "at-once": at_once or None, "patch-review": None if patch_review else False, "repairs": repairs,
                   "require-proof": require_proof or None, "parts": parts,
-                  "model": models(model, endpoint, key_env, context), "max-cost": max_cost}
+                  "model": models(model, endpoint, key_env, context), "max-cost": max_cost, "flex": flex or None}
         return _fix.run(self._jobs(), check, values, prompt, Path(folder), progress)
 
     def extract(self, paths: Inputs, fields: str | Sequence[str] | Answer = None, *, prompt: str | None = None,
                 output: _files.StrPath | None = None, explode: str | None = None, split: bool = False, each: bool = False, rows: bool = False,
                 sheet: str | None = None, sources: bool | None = None, tokens: int | None = None, model: Texts = None,
                 endpoint: Texts = None, key_env: Texts = None, context: Sizes = None, max_cost: float | None = None,
-                rules: str | Iterable[str] = (), drop_rules: str | Iterable[str] = (), progress: Progress = show_line) -> _extract.Table:
+                rules: str | Iterable[str] = (), drop_rules: str | Iterable[str] = (), flex: bool = False, progress: Progress = show_line) -> _extract.Table:
         """Turns documents, or the rows of one table, into rows of answers with their marks. `output` is a file that gets the table too.
 
         `fields` is written as "payer, amount:number", or is a list of such fields, a Pydantic model or a JSON Schema.
@@ -93,7 +93,7 @@ class Swarm:
         written = fields if isinstance(fields, str) else ", ".join(fields) if isinstance(fields, Sequence) else None
         values = {"fields": written, "output": output, "explode": explode, "each": each or None, "rows": rows or None, "sheet": sheet,
                   "sources": sources, "tokens": tokens, "model": models(model, endpoint, key_env, context),
-                  "split": split or None, "rule": _files.listed(rules), "drop-rule": _files.listed(drop_rules), "max-cost": max_cost}
+                  "split": split or None, "rule": _files.listed(rules), "drop-rule": _files.listed(drop_rules), "max-cost": max_cost, "flex": flex or None}
         return _extract.run(self._jobs(), _files.listed(paths), schema(fields) if written is None else None, values, prompt, progress)
 
     def _jobs(self) -> Command:

@@ -79,6 +79,8 @@ public final class TestGateway implements AutoCloseable {
     public final List<ModelCalls.End> ended = new CopyOnWriteArrayList<>();
     public volatile AgentModel.Choice choice = new AgentModel.Choice("p", "small", ModelApi.CHAT, null, List.of());
     public volatile AgentModel.@Nullable Choice began;
+    public volatile String task = "t";
+    public volatile boolean flex;
     public volatile String models = "{'data': [{'id': 'small:latest'}]}";
     public volatile NeuralReply.ModelStatus status = new NeuralReply.ModelStatus(NeuralReply.ModelState.LOADING, "");
     public final List<HivemindCommand.ExchangeCalls> exchanges = new CopyOnWriteArrayList<>();
@@ -207,6 +209,14 @@ public final class TestGateway implements AutoCloseable {
         }
     }
 
+    /** Moves the gateway's clock on by that time, without a pause. */
+    public void work(Duration length) {
+        for (long second = 0; second < length.toSeconds(); second++) {
+            skippedNanos.addAndGet(Duration.ofSeconds(1).toNanos());
+            var _ = clock.nanos();
+        }
+    }
+
     public CompletableFuture<HttpResponse<String>> chat() {
         return post(url, "/chat/completions", "{'messages': []}");
     }
@@ -222,7 +232,7 @@ public final class TestGateway implements AutoCloseable {
     }
 
     private GatewayProtocol.Run run() {
-        return new GatewayProtocol.Run(new StepKey("t", "", 1), choice, began);
+        return new GatewayProtocol.Run(new StepKey(task, "", 1), choice, began, flex);
     }
 
     public CompletableFuture<HttpResponse<String>> post(String base, String path, String json) {

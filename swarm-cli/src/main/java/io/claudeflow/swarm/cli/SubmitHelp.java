@@ -17,7 +17,7 @@ final class SubmitHelp {
                             "--on-exit", "--from", "--help")),
             new Group("Ask a language model", "--wait --input . --tool files --prompt 'What does this project do?'",
                     List.of("--prompt", "--model", "--stdin", "--answer", "--tool", "--approve", "--turns", "--tokens",
-                            "--max-cost")),
+                            "--max-cost", "--flex")),
             new Group("Give it files and dependencies",
                     "--wait --input . --setup 'npm ci' --artifact dist -- npm run build",
                     List.of("--input", "--artifact", "--setup", "--borrow", "--borrow-path", "--env", "--sandbox",

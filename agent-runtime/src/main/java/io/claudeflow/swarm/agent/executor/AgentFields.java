@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ItemSettings}. Each is a component with the name that it has in SwarmTaskSpec, and is null if the task does not set it.
  */
 public record AgentFields(@Nullable String setup, @Nullable String borrow, @Nullable List<String> protect,
-        ItemSettings.@Nullable Each each, @Nullable String reuse, @Nullable Boolean network) {
+        ItemSettings.@Nullable Each each, @Nullable String reuse, @Nullable Boolean network, @Nullable Boolean flex) {
     public static final AgentFields NONE = Json.read("{}", AgentFields.class);
 
     public static AgentFields read(String json) {

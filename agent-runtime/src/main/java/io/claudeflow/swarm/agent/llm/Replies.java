@@ -44,7 +44,7 @@ public final class Replies {
             return malformed(json.findPath("failed_generation").asText(""), JsonValues.errorMessage(answer.body()), 0,
                     answer, prefix);
         }
-        if (refusal == ProviderQuirks.Refusal.QUOTA) {
+        if (refusal == ProviderQuirks.Refusal.QUOTA || refusal == ProviderQuirks.Refusal.FLEX) {
             throw NoAnswerException.untilCorrected("the provider refuses the calls of this task: " + explain(answer));
         }
         var dialect = Dialect.of(api);

@@ -14,17 +14,23 @@ public final class GatewayRun {
     private final StepKey step;
     private final String traceparent;
     private final String modelName;
+    private final boolean flex;
     private final LastActivity activity;
     private final RunOutput output;
     private @Nullable String budgetSpent;
     private AgentModel.@Nullable Choice began;
     private @Nullable AgentModel model;
 
-    /** @param modelName one of the SwarmCluster's {@code languageModels}; empty: the agent's own model */
-    public GatewayRun(StepKey step, String traceparent, String modelName, LastActivity activity, RunOutput output) {
+    /**
+     * @param modelName one of the SwarmCluster's {@code languageModels}; empty: the agent's own model
+     * @param flex the field of the task with that name
+     */
+    public GatewayRun(StepKey step, String traceparent, String modelName, boolean flex, LastActivity activity,
+            RunOutput output) {
         this.step = step;
         this.traceparent = traceparent;
         this.modelName = modelName;
+        this.flex = flex;
         this.activity = activity;
         this.output = output;
     }
@@ -83,6 +89,6 @@ public final class GatewayRun {
     public GatewayProtocol.Run on(AgentModel.Choice ofAgent) {
         var own = model == null ? ofAgent : model.choice();
         boolean moved = began != null && (began.api() != own.api() || !began.provider().equals(own.provider()));
-        return new GatewayProtocol.Run(step, own, moved ? began : null);
+        return new GatewayProtocol.Run(step, own, moved ? began : null, flex);
     }
 }

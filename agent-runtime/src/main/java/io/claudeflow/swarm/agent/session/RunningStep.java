@@ -4,6 +4,7 @@ import io.claudeflow.swarm.agent.artifact.ArchiveClient;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointData;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointFolders;
 import io.claudeflow.swarm.agent.checkpoint.CheckpointSeries;
+import io.claudeflow.swarm.agent.executor.AgentFields;
 import io.claudeflow.swarm.agent.executor.LlmStep;
 import io.claudeflow.swarm.agent.executor.StepExecutor;
 import io.claudeflow.swarm.agent.executor.StepInputs;
@@ -94,7 +95,8 @@ final class RunningStep implements ScriptCalls {
         this.messages = messages;
         this.knowledge = new RunKnowledge(tools.findings(), assign.getName(), step.getAttempt(), assign.getScript(),
                 assign.getEnvironmentMap().get(AgentVariables.LAST_FAILURE));
-        this.gateway = new GatewayRun(key, trace.header(), assign.getLanguageModel(), activity, output);
+        this.gateway = new GatewayRun(key, trace.header(), assign.getLanguageModel(),
+                Boolean.TRUE.equals(AgentFields.read(assign.getAgentFields()).flex()), activity, output);
         this.token = tools.runTokens().admit(this);
         var scriptApi = new ScriptApiAccess(tools.url().get(), token);
         var earlier = new EarlierResults(requests, kept, tools.results(), () -> !hurried, output)

@@ -32,7 +32,7 @@ class UnknownModelTest {
     private static final Model.Answer UNKNOWN = new Model.Answer(404, "{\"error\": {\"message\": \"it has strong\"}}",
             0);
 
-    private final GatewayRun run = new GatewayRun(new StepKey("u", "", 1), "", "cheap", LastActivity.of(null),
+    private final GatewayRun run = new GatewayRun(new StepKey("u", "", 1), "", "cheap", false, LastActivity.of(null),
             new RunOutput(_ -> {}));
     private final Queue<Model.Answer> answers = new ArrayDeque<>();
 

@@ -20,7 +20,7 @@ public final class SpecScripts {
     public static Map<String, String> of(Object fields) {
         var spec = TaskPlanner.tree(fields);
         var scripts = new TreeMap<String, String>();
-        Stream.of(TaskScripts.TASK, TaskScripts.SETUP, TaskScripts.ON_EXIT)
+        Stream.of(TaskScripts.TASK, TaskScripts.SETUP, TaskScripts.ON_EXIT, TaskScripts.FLEX)
                 .forEach(key -> scripts.put(key, spec.path(key).asText("")));
         scripts.put(TaskScripts.CHECK, spec.at("/consensus/check/task").asText(""));
         spec.path("subtasks")
@@ -39,6 +39,8 @@ public final class SpecScripts {
                         .valueStream()
                         .filter(subtask -> key.equals(TaskScripts.SUBTASK + subtask.path("name").asText()))
                         .forEach(subtask -> ((ObjectNode) subtask).put("task", script));
+            } else if (key.equals(TaskScripts.FLEX) && !script.isEmpty()) {
+                spec.put(key, Boolean.parseBoolean(script));
             } else if (!key.equals(TaskScripts.CHECK)) {
                 spec.put(key, script.isEmpty() ? null : script).removeNulls();
             } else if (script.isEmpty()) {

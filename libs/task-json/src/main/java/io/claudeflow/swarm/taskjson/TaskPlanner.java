@@ -82,7 +82,9 @@ public final class TaskPlanner {
         var parent = Objects.requireNonNull(context.parent());
         // The set-up is inherited with the inputs. Without it, the new task would borrow the dependencies that the parent's set-up has replaced.
         var borrowed = TaskReader.agentFields(parent)
-                .retain(inheritInputs ? List.of("borrow", "network", "setup") : List.of("borrow", "network"));
+                .retain(inheritInputs
+                        ? List.of("borrow", "network", "flex", "setup")
+                        : List.of("borrow", "network", "flex"));
         return spec.toBuilder()
                 .priority(task.hasNonNull("priority") ? spec.priority() : parent.priority())
                 .llm(parent.llm().inherited(spec.usesLlm()))

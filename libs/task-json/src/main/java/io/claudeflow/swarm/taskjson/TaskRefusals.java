@@ -37,7 +37,8 @@ final class TaskRefusals {
             new Rule(spec -> foreign(spec) && (spec.workspace().hasFiles() || spec.sandboxed("")),
                     "inputs, sandbox: need an image with the agent in it; " + INJECT),
             new Rule(spec -> foreign(spec) && !spec.agentFields().isEmpty(),
-                    "setup, borrow, protect, each, reuse, network: need an image with the agent in it; " + INJECT),
+                    "setup, borrow, protect, each, reuse, network, flex: need an image with the agent in it; "
+                            + INJECT),
             new Rule(spec -> spec.strategy() == Strategy.CONSENSUS && !spec.workflow().none(),
                     "strategy: consensus does not go with subtasks"),
             new Rule(spec -> spec.strategy() == Strategy.CONSENSUS && !spec.artifacts().isEmpty(),

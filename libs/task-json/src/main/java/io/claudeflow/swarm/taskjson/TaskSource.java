@@ -15,7 +15,7 @@ public enum TaskSource {
     AGENT,
     /**
      * A script that calls {@code swarm-agent submit}. Like a model, it submits through a protocol frame that has only a few fields. Its defaults are
-     * the priority, tools, approvals, budget, sandbox, network and borrowed dependencies of the task that submits it.
+     * the priority, tools, approvals, budget, flex, sandbox, network and borrowed dependencies of the task that submits it.
      */
     SCRIPT,
     /** A model that delegates. It has the defaults of a script, and also the inputs of the task that submits it. */

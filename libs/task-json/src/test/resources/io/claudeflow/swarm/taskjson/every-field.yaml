@@ -27,6 +27,7 @@ artifacts: [counts]
 inputs: [{path: texts, upload: "sha256:aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"}]
 sandbox: false
 network: true
+flex: true
 onExit: ./clean-up
 setup: npm ci
 borrow: cccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc

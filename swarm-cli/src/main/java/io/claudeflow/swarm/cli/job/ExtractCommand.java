@@ -101,6 +101,7 @@ public final class ExtractCommand implements Callable<Integer> {
         request.prompt = prompt.text(null, context);
         request.tokens = prompt.budget.tokens;
         request.maxCost = prompt.budget.maxCost;
+        request.flex = Boolean.TRUE.equals(prompt.budget.flex);
         request.schema = table.readSchema(context);
         request.output = Objects.requireNonNullElse(table.output.file, TableFile.STANDARD_OUTPUT);
         request.explode = table.list.explode;

@@ -26,6 +26,7 @@ public final class ExtractHelp {
                         "Mark values that are not in their item. Default: on for the fields of documents."),
                 new Shown("--max-cost", "What the calls may cost. It replaces the default of --tokens."),
                 new Shown("--tokens", "The budget in tokens. The default is printed at the start."),
+                new Shown("--flex"),
                 new Shown("--yes"),
                 new Shown("--model"),
                 new Shown("--endpoint"),

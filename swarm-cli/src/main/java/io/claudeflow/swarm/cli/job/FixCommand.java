@@ -87,6 +87,7 @@ public final class FixCommand implements Callable<Integer> {
         request.prompt = prompt.text(patch.stdin, context);
         request.tokens = prompt.budget.tokens;
         request.maxCost = prompt.budget.maxCost;
+        request.flex = Boolean.TRUE.equals(prompt.budget.flex);
         request.turns = patch.turns;
         request.candidates = patch.candidates;
         request.noPatchReview = patch.noPatchReview;

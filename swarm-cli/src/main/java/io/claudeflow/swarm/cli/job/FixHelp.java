@@ -32,6 +32,7 @@ public final class FixHelp {
                 new Shown("--max-cost",
                         "What the calls may cost. Default: 3, if all prices are known and --tokens is not given."),
                 new Shown("--tokens", "The budget in tokens. The default is printed at the start."),
+                new Shown("--flex"),
                 new Shown("--model"),
                 new Shown("--endpoint"),
                 new Shown("--key-env"),

@@ -79,7 +79,9 @@ public final class TaskRetryCommand implements Callable<Integer> {
         var line = new CommandLine(this);
         var spec = line.getCommandSpec();
         Map.of("--tokens", "A new budget.tokens. What the task has spent so far counts towards it.", "--max-cost",
-                "A new budget.cost. What the task has cost so far counts towards it.").forEach((name, description) -> {
+                "A new budget.cost. What the task has cost so far counts towards it.", "--flex",
+                "Go on in the flex tier, or with --no-flex at the full price. Default: as before.")
+                .forEach((name, description) -> {
                     var option = spec.findOption(name);
                     spec.remove(option).addOption(option.toBuilder().description(description).build());
                 });
@@ -90,7 +92,7 @@ public final class TaskRetryCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         var terminal = context.terminal();
         var request = new RetryRequest(all, items, parameters, budget.tokens, budget.maxCost, turns, file, check,
-                repairs, setup, yes);
+                repairs, setup, budget.flex, yes);
         var path = table.path();
         var output = path == null
                 ? null

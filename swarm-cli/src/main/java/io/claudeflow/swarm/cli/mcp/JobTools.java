@@ -141,6 +141,7 @@ record JobTools(ToolCall.Runner calls, SwarmSelection where, ModelOptions model,
         job.timeout = arguments.text("timeout");
         job.tokens = arguments.tokens();
         job.maxCost = arguments.maxCost();
+        job.flex = arguments.flag("flex");
         return job.build();
     }
 
@@ -185,6 +186,7 @@ record JobTools(ToolCall.Runner calls, SwarmSelection where, ModelOptions model,
         job.sources = arguments.has("sources") ? Boolean.valueOf(arguments.flag("sources")) : null;
         job.tokens = arguments.tokens();
         job.maxCost = arguments.maxCost();
+        job.flex = arguments.flag("flex");
         return job.build();
     }
 

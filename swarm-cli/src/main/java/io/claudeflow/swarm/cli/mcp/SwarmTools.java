@@ -211,6 +211,7 @@ record SwarmTools(ToolCall.Runner calls, ServiceOptions where, AssistantLimits l
         request.model.prompt = arguments.text("prompt");
         request.model.tokens = arguments.tokens();
         request.model.maxCost = arguments.maxCost();
+        request.model.flex = arguments.trueOrNull("flex");
         request.model.names = arguments.texts("models");
         request.model.tools = script == null && arguments.flag("shell") ? List.of("shell") : List.of();
         request.model.schema = arguments.json().get("answer");

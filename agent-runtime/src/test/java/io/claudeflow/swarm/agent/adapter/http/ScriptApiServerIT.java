@@ -222,7 +222,8 @@ class ScriptApiServerIT {
     private static final class Run implements ScriptCalls {
         @Override
         public GatewayRun gateway() {
-            return new GatewayRun(new StepKey("u", "", 1), "", "", LastActivity.of(null), new RunOutput(_ -> {}));
+            return new GatewayRun(new StepKey("u", "", 1), "", "", false, LastActivity.of(null),
+                    new RunOutput(_ -> {}));
         }
 
         @Override

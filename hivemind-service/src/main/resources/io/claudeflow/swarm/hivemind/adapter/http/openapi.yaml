@@ -1386,6 +1386,9 @@ components:
           description: "Whether the first subtask that fails ends the others; false: what does not depend on it goes on, and the task fails in the end. Default true."
           type: boolean
           default: true
+        flex:
+          description: "Whether calls of language models use the flex tier of OpenAI or Gemini, which costs half as much and may take minutes for each call. A model without that tier is refused. It also applies to the calls of scripts, and to the tasks that this one submits."
+          type: boolean
         heartbeatTimeout:
           description: "How long a running script may say nothing (no output, progress or checkpoint), for example 5m; then the attempt is ended. Default: no limit."
           maxLength: 32
@@ -1651,7 +1654,7 @@ components:
           description: Items, subtasks or SUBTASK/ITEM that run again even if they have completed or have a result that is kept for reuse. So do the steps that depend on them. The task must have ended.
         corrections:
           type: object
-          description: New scripts or prompts for the steps that have not completed. The keys are task, subtasks.NAME, check, setup and onExit. The key repairs says how often the candidates may repair their patches in this retry.
+          description: New scripts or prompts for the steps that have not completed. The keys are task, subtasks.NAME, check, setup and onExit. The key repairs says how often the candidates may repair their patches in this retry, and the key flex changes that field to true or false.
           additionalProperties: {type: string}
         parameters:
           type: object

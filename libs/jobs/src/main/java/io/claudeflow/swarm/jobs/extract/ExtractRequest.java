@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ExtractRequest(List<String> inputs, @Nullable String fields, @Nullable JsonNode schema,
         @Nullable String prompt, String output, @Nullable String explode, boolean split, boolean each, boolean rows,
-        @Nullable String sheet, @Nullable Boolean sources, @Nullable BigDecimal maxCost, @Nullable Long tokens,
+        @Nullable String sheet, @Nullable Boolean sources, @Nullable BigDecimal maxCost, boolean flex,
+        @Nullable Long tokens,
         boolean yes, int itemsPerTask, List<String> rules, List<String> droppedRules) {
     /** This text is part of the key of each kept answer, so a change makes users pay again. */
     private static final String DEFAULT_PROMPT = "Extract the fields from this item. Copy names and codes exactly. Use null for a value that it does not have.";
@@ -64,6 +65,7 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
         public @Nullable String sheet;
         public @Nullable Boolean sources;
         public @Nullable BigDecimal maxCost;
+        public boolean flex;
         public @Nullable Long tokens;
         public boolean yes;
         public int itemsPerTask = ItemList.MAX_ITEMS;
@@ -72,7 +74,7 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
 
         public ExtractRequest build() {
             return new ExtractRequest(inputs, fields, schema, prompt, output, explode, split, each, rows, sheet,
-                    sources, maxCost, tokens, yes, itemsPerTask, rules, droppedRules);
+                    sources, maxCost, flex, tokens, yes, itemsPerTask, rules, droppedRules);
         }
     }
 
@@ -92,6 +94,7 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
         boolean isTable = readsRows(caller);
         var request = TaskRequest.ofJob(JobLabel.EXTRACT, Objects.requireNonNullElse(prompt, DEFAULT_PROMPT), tokens);
         request.model.maxCost = maxCost;
+        request.model.flex = flex ? Boolean.TRUE : null;
         request.model.schema = columns == null ? schema : columns.schema();
         request.annotations = new HashMap<>(JobSource.annotations(caller.directory(), inputs));
         request.annotations.putAll(GivenRules.annotations(GivenRules.checked(rules, droppedRules,
@@ -140,6 +143,7 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
                 .put("sheet", sheet)
                 .put("explode", request.items().explode())
                 .put("sources", request.items().sources() != null)
+                .put("flex", request.model().flex())
                 .put("sandbox", request.sandbox() != null);
         inputs.forEach(json.putArray("inputs")::add);
         rules.forEach(rule -> json.withArrayProperty("rules").add(rule));
@@ -162,6 +166,7 @@ public record ExtractRequest(List<String> inputs, @Nullable String fields, @Null
         var job = new Builder();
         job.inputs = inputs;
         job.maxCost = maxCost;
+        job.flex = json.path("flex").asBoolean();
         job.prompt = json.path("prompt").asText();
         job.schema = json.get("schema");
         job.rows = json.path("rows").asBoolean();

@@ -111,7 +111,8 @@ final class TableJob implements Closeable {
         var models = named.isEmpty() ? new ModelList(swarm.cluster()).defaults() : named;
         return Sha256
                 .hex(Arrays.asList(digest, swarm.cluster().uid(), swarm.api().person(), request.namePrefix(), models,
-                        request.items().explode(), request.items().sources()).toString());
+                        request.items().explode(), request.items().sources())
+                        + (input.request().flex() ? " flex" : ""));
     }
 
     /** Takes over the unfinished table of the same command, or else begins a new one. */

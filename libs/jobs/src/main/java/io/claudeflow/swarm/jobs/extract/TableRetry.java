@@ -41,7 +41,7 @@ public final class TableRetry {
                 retry.manifest() == null && retry.corrections().isEmpty() && retry.parameters().isEmpty()
                         && retry.repairs() == null,
                 part.name()
-                        + " is one part of a table, and all its parts ask the same question; to change that, run swarm extract again");
+                        + " is one part of a table, and all its parts ask the same question in the same tier; to change that, run swarm extract again, which pays for no kept answer");
         boolean whole = retry.all() || retry.items().isEmpty();
         var chosen = whole ? Map.<Integer, List<String>>of() : partsOf(retry.items(), swarm, part);
         if (whole) {

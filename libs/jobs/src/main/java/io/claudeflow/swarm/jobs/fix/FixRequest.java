@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 public record FixRequest(String check, @Nullable String prompt, @Nullable Integer candidates, boolean atOnce,
         boolean noPatchReview, @Nullable Integer repairs, @Nullable Integer parts, boolean requireProof,
         List<String> protect,
-        @Nullable BigDecimal maxCost, @Nullable Long tokens, @Nullable Integer turns, @Nullable String repository,
+        @Nullable BigDecimal maxCost, boolean flex, @Nullable Long tokens, @Nullable Integer turns,
+        @Nullable String repository,
         boolean pullRequest, @Nullable String tokenVariable, @Nullable String author, @Nullable String setup,
         @Nullable Boolean borrow, List<Path> borrowPaths, List<String> variables, @Nullable Boolean sandbox,
         @Nullable Boolean network, @Nullable String timeout, @Nullable String execution) {
@@ -53,6 +54,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
         public boolean requireProof;
         public List<String> protect = List.of();
         public @Nullable BigDecimal maxCost;
+        public boolean flex;
         public @Nullable Long tokens;
         public @Nullable Integer turns;
         public @Nullable String repository;
@@ -71,7 +73,8 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
         public FixRequest build() {
             return new FixRequest(check, prompt, candidates, atOnce, noPatchReview, repairs, parts, requireProof,
                     protect,
-                    maxCost, tokens, turns, repository, pullRequest, tokenVariable, author, setup, borrow, borrowPaths,
+                    maxCost, flex, tokens, turns, repository, pullRequest, tokenVariable, author, setup, borrow,
+                    borrowPaths,
                     variables, sandbox, network, timeout, execution);
         }
     }
@@ -96,6 +99,7 @@ public record FixRequest(String check, @Nullable String prompt, @Nullable Intege
                         + "; change to the folder of a project first");
         var request = TaskRequest.ofJob(JobLabel.FIX, prompt == null ? defaultPrompt(caller) : prompt, tokens);
         request.model.maxCost = maxCost;
+        request.model.flex = flex ? Boolean.TRUE : null;
         request.defaultCost = DEFAULT_COST;
         request.model.tools = List.of("shell");
         request.model.turns = turns;

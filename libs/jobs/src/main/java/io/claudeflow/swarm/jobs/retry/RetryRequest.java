@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RetryRequest(boolean all, List<String> items, Map<String, String> parameters, @Nullable Long tokens,
         @Nullable BigDecimal maxCost, @Nullable Integer turns, @Nullable String file, @Nullable String check,
-        @Nullable Integer repairs, @Nullable String setup, boolean yes) {
+        @Nullable Integer repairs, @Nullable String setup, @Nullable Boolean flex, boolean yes) {
     private static final int MAX_FILE_BYTES = 4 << 20;
 
     /** Throws Invalid. */
@@ -113,6 +114,9 @@ public record RetryRequest(boolean all, List<String> items, Map<String, String> 
                                     ? ", or that its cancellation has stopped"
                                     : "");
         }
+        if (file == null && retry.corrections().keySet().equals(Set.of(TaskScripts.FLEX))) {
+            return Boolean.TRUE.equals(flex) ? "runs again in the flex tier" : "runs again at the full price";
+        }
         if (file != null || !retry.corrections().isEmpty()) {
             return "runs again with its corrections";
         }
@@ -136,6 +140,7 @@ public record RetryRequest(boolean all, List<String> items, Map<String, String> 
         var corrections = new HashMap<String, String>();
         Optional.ofNullable(check).ifPresent(script -> corrections.put(TaskScripts.CHECK, script));
         Optional.ofNullable(setup).ifPresent(script -> corrections.put(TaskScripts.SETUP, script));
+        Optional.ofNullable(flex).ifPresent(wanted -> corrections.put(TaskScripts.FLEX, wanted.toString()));
         var budget = JsonNodeFactory.instance.objectNode()
                 .put("tokens", tokens)
                 .put("turns", turns)

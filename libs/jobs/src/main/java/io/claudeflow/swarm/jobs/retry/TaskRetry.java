@@ -37,7 +37,7 @@ public record TaskRetry(boolean all, Map<String, String> parameters, ObjectNode 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final int MAX_POLLS = 300;
     /** The command may have added these fields to a manifest. */
-    private static final List<String> ADDED = List.of("inputs", "borrow", "clusterRef");
+    private static final List<String> ADDED = List.of("inputs", "borrow", "clusterRef", "flex");
 
     /** Retries a task that is no SwarmTask. */
     public void send(HivemindClient hivemind, NamedTask task) throws InterruptedException {

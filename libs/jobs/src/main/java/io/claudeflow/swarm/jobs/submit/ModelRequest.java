@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param approve the tools whose calls wait for a person
  * @param schema the JSON Schema of the answer; null: the answer is free text
  * @param split whether the schema describes one of several records of an item, and not the whole answer
+ * @param flex whether the calls use the flex tier; null: they do not, unless the task is a copy of one that does
  */
 public record ModelRequest(@Nullable String prompt, List<String> names, List<String> tools, List<String> approve,
         @Nullable Integer turns, @Nullable Long tokens, @Nullable BigDecimal maxCost, @Nullable JsonNode schema,
-        boolean split) {
+        boolean split, @Nullable Boolean flex) {
     public static final BigDecimal LEAST_COST = new BigDecimal("0.000001");
     private static final BigDecimal MOST_COST = BigDecimal.valueOf(1_000_000);
 
@@ -44,14 +45,15 @@ public record ModelRequest(@Nullable String prompt, List<String> names, List<Str
         public @Nullable BigDecimal maxCost;
         public @Nullable JsonNode schema;
         public boolean split;
+        public @Nullable Boolean flex;
 
         public ModelRequest build() {
-            return new ModelRequest(prompt, names, tools, approve, turns, tokens, maxCost, schema, split);
+            return new ModelRequest(prompt, names, tools, approve, turns, tokens, maxCost, schema, split, flex);
         }
     }
 
     ModelRequest withNames(List<String> models) {
-        return new ModelRequest(prompt, models, tools, approve, turns, tokens, maxCost, schema, split);
+        return new ModelRequest(prompt, models, tools, approve, turns, tokens, maxCost, schema, split, flex);
     }
 
     /** Throws Invalid if the amount cannot be the limit of a task's cost. */
@@ -69,6 +71,9 @@ public record ModelRequest(@Nullable String prompt, List<String> names, List<Str
     }
 
     void addTo(ObjectNode spec, TaskBudget budget) {
+        if (flex != null) {
+            spec.put("flex", flex);
+        }
         approve.forEach(tool -> spec.withArrayProperty("approve").add(tool));
         if (turns != null || !budget.equals(TaskBudget.NONE)) {
             spec.putObject("budget")

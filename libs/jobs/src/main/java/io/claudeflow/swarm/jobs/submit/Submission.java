@@ -161,7 +161,25 @@ public final class Submission {
 
     /** Reports and returns the budget of a job with all these items, however many tasks they need. */
     public TaskBudget budgetOfTable(Stream<FileVersion> contents, KubeObject swarm) {
+        requireFlexTier(swarm);
         return budget(contents, request.items().rows() == null, swarm);
+    }
+
+    /** Throws Invalid if the task asks for the flex tier, and one of its models is known to lack it. */
+    private void requireFlexTier(KubeObject swarm) {
+        if (!Boolean.TRUE.equals(request.model().flex())) {
+            return;
+        }
+        var models = new ModelList(swarm);
+        var names = request.model().names().isEmpty() && request.vote().inTurn()
+                ? models.defaults()
+                : models.select(request.model().names());
+        // Only candidates use the models before the last one.
+        var problem = ModelPrices.flexProblem(swarm,
+                request.vote().given() || names.isEmpty() ? names : List.of(names.getLast()));
+        Usage.require(problem.isEmpty(),
+                "--flex: " + problem.orElse("") + "; choose another model with --model, or leave out --flex");
+        caller.listener().say("flex: each call costs half the price, and may take 15 minutes");
     }
 
     private TaskBudget budget(Stream<FileVersion> contents, boolean areFiles, @Nullable KubeObject swarm) {
@@ -218,6 +236,7 @@ public final class Submission {
         var swarm = original != null && request.cluster() == null
                 ? clusters.of(original)
                 : clusters.choose(request.cluster());
+        requireFlexTier(swarm);
         var budget = budget(swarm);
         var fields = request.fields(text, budget);
         var copied = original == null ? MissingNode.getInstance() : original.json().path("spec");

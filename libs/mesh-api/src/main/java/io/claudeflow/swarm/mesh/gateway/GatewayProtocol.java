@@ -53,10 +53,13 @@ public final class GatewayProtocol {
     public static final ErrorCode UPSTREAM_FAILED = new ErrorCode("UpstreamFailed", ErrorCode.Blame.RESOURCE);
     /** A provider cannot be reached or fails all calls, so that other prompts would fail too. */
     public static final ErrorCode PROVIDER_DOWN = new ErrorCode("ProviderDown", ErrorCode.Blame.RESOURCE);
+    /** A task asks for the {@link FlexTier}, and its model lacks it or is served at the full price. */
+    public static final ErrorCode NO_FLEX_TIER = new ErrorCode("NoFlexTier", ErrorCode.Blame.USER);
 
     private static final ProblemMapper PROBLEMS = new ProblemMapper("the model gateway",
             Map.of(BUDGET_SPENT, new ProblemMapper.Kind(402), APPROVAL_REQUIRED, new ProblemMapper.Kind(403),
-                    UPSTREAM_FAILED, new ProblemMapper.Kind(502), PROVIDER_DOWN, new ProblemMapper.Kind(502)));
+                    UPSTREAM_FAILED, new ProblemMapper.Kind(502), PROVIDER_DOWN, new ProblemMapper.Kind(502),
+                    NO_FLEX_TIER, new ProblemMapper.Kind(400)));
 
     private GatewayProtocol() {}
 
@@ -64,8 +67,9 @@ public final class GatewayProtocol {
      * The step that calls, and its agent's model.
      *
      * @param began the model with which its conversation began, if that has another provider or API
+     * @param flex whether its task asks for the {@link FlexTier}
      */
-    public record Run(StepKey step, AgentModel.Choice choice, AgentModel.@Nullable Choice began) {
+    public record Run(StepKey step, AgentModel.Choice choice, AgentModel.@Nullable Choice began, boolean flex) {
         public Run {
             // The leader gets the calls of all agents in one message, which a missing field must not spoil.
             Objects.requireNonNull(step.taskUid());

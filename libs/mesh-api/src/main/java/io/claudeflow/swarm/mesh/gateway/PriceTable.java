@@ -65,23 +65,23 @@ record PriceTable(String date, List<Seller> providers) {
         }
     }
 
-    /** The first model that matches counts, and the last of its rates that applies. */
-    Optional<GatewayConfig.Price> find(String endpoint, String model, long inputTokens, Instant at) {
-        var url = endpoint.toLowerCase(Locale.ROOT).replaceFirst("^(https://[^/?]+):443(?=[/?]|$)", "$1");
+    /** The rates of the first model that matches; empty: its price is not known. */
+    List<Rate> rates(String endpoint, String model) {
         var name = model.toLowerCase(Locale.ROOT);
         // Some proxies write the date of a model without its hyphens.
-        return model(url, name).or(() -> model(url, name.replaceAll("-(20\\d\\d)(\\d\\d)(\\d\\d)(?!\\d)", "-$1-$2-$3")))
-                .stream()
-                .flatMap(listed -> listed.rates().reversed().stream())
-                .filter(rate -> rate.applies(inputTokens, at))
-                .findFirst()
-                .map(Rate::price);
+        return model(endpoint, name)
+                .or(() -> model(endpoint, name.replaceAll("-(20\\d\\d)(\\d\\d)(\\d\\d)(?!\\d)", "-$1-$2-$3")))
+                .map(Model::rates)
+                .orElse(List.of());
     }
 
-    private Optional<Model> model(String url, String name) {
-        return providers.stream()
-                .filter(seller -> url.matches("(?:" + seller.endpoint() + ")([/?].*)?"))
-                .limit(1)
+    Optional<Seller> seller(String endpoint) {
+        var url = endpoint.toLowerCase(Locale.ROOT).replaceFirst("^(https://[^/?]+):443(?=[/?]|$)", "$1");
+        return providers.stream().filter(seller -> url.matches("(?:" + seller.endpoint() + ")([/?].*)?")).findFirst();
+    }
+
+    private Optional<Model> model(String endpoint, String name) {
+        return seller(endpoint).stream()
                 .flatMap(seller -> Stream.concat(Stream.of(seller), seller.resells().stream().flatMap(this::named)))
                 .flatMap(seller -> seller.models().stream())
                 .filter(listed -> listed.has(name))

@@ -1,8 +1,10 @@
 package io.claudeflow.swarm.mesh.gateway;
 
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.mesh.llm.CostBasis;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +31,8 @@ public final class Prices {
     /** The table is read when it is first needed. */
     private static final class Listed {
         static final PriceTable TABLE = PriceTable.read();
+        /** The rates by endpoint and model. A search in the table tries hundreds of patterns, and each call needs its price twice. */
+        static final LruCache<List<String>, List<PriceTable.Rate>> RATES = new LruCache<>(1_000);
     }
 
     /** Reads the table of prices and returns its date. It blocks, so call it before an event loop looks up a price. */
@@ -63,11 +67,25 @@ public final class Prices {
     }
 
     private static Optional<Known> listed(String endpoint, String model, long inputTokens, Instant at) {
-        return Listed.TABLE.find(endpoint, model, inputTokens, at)
-                .map(price -> new Known(price, new CostBasis(CostBasis.DOLLARS, Listed.TABLE.date(), false)));
+        // The last rate that applies counts.
+        for (var rate : Listed.RATES.get(List.of(endpoint, model), () -> Listed.TABLE.rates(endpoint, model))
+                .reversed()) {
+            if (rate.applies(inputTokens, at)) {
+                return Optional
+                        .of(new Known(rate.price(), new CostBasis(CostBasis.DOLLARS, Listed.TABLE.date(), false)));
+            }
+        }
+        return Optional.empty();
     }
 
-    private static boolean runsHere(GatewayConfig.Provider provider, String model) {
+    /** The id in the table of the provider with that endpoint, such as {@code openai}. */
+    static Optional<String> seller(String endpoint) {
+        return endpoint.startsWith("https://")
+                ? Listed.TABLE.seller(endpoint).map(PriceTable.Seller::id)
+                : Optional.empty();
+    }
+
+    static boolean runsHere(GatewayConfig.Provider provider, String model) {
         return provider.local()
                 || OLLAMA.matcher(provider.endpoint()).matches() && !OLLAMA_CLOUD.matcher(model).matches();
     }

@@ -101,6 +101,12 @@ public final class ProviderQuirks {
                         + "|specified (workspace )?API usage limits|exceeded_current_quota|PerDayPerProject|free-models-per-day|key limit exceeded"
                         + "|spending (cap|limit)|credits are depleted|used all available credits|linked_billing_required",
                 "the provider's quota or credit is spent; add to it or set llm.fallbacks, and then run: swarm task retry"),
+        /** The model or the account lacks the {@link FlexTier}. The gateway says so too if answers come at the full price. */
+        FLEX(400,
+                "\"code\":\"" + GatewayProtocol.NO_FLEX_TIER.name()
+                        + "\"|(invalid|unsupported|unknown|unrecognized).{0,40}service_tier"
+                        + "|\"param\": ?\"service_tier\"|flex (api )?is not (supported|available)",
+                "choose a model with a flex tier, or pay the full price: leave out --flex, or run swarm task retry --no-flex"),
         /** A rate limit was reached, so waiting helps. */
         RATE(429, "rate_limit|RESOURCE_EXHAUSTED", "set spec.budget.requestsPerMinute of the SwarmCluster"),
         /** A key of Anthropic that belongs to a person or a service account has to name its workspace. */
@@ -157,7 +163,7 @@ public final class ProviderQuirks {
 
         /** Whether the cause is in the provider, the account or the settings, so that the other items of a task would be refused too. */
         public boolean affectsAllCalls() {
-            return List.of(DOWN, QUOTA, WORKSPACE, KEY, API, TOOLS, MODEL).contains(this);
+            return List.of(DOWN, QUOTA, FLEX, WORKSPACE, KEY, API, TOOLS, MODEL).contains(this);
         }
 
         /** Its usual HTTP status. */

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.mesh.hivemind;
 
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -13,7 +14,9 @@ public final class TaskScripts {
     public static final String CHECK = "check";
     public static final String SETUP = "setup";
     public static final String ON_EXIT = "onExit";
-    /** The only correction that is no script: how often the candidates may repair their patches in this retry. */
+    /** This correction is no script, but the task's field {@code flex}: true, false, or empty to remove it. */
+    public static final String FLEX = "flex";
+    /** Nor is this one. It says how often the candidates may repair their patches in this retry. */
     public static final String REPAIRS = "repairs";
     /** The field of a task's consensus in which the last retry has left its {@link #REPAIRS}. */
     public static final String RETRY_REPAIRS = "candidates.retryRepairs";
@@ -25,8 +28,9 @@ public final class TaskScripts {
 
     /** Those that can be corrected. A task may gain a set-up and an onExit, and a vote a check. */
     public static Map<String, String> of(TaskSpec spec) {
-        var scripts = new TreeMap<>(
-                Map.of(SETUP, Objects.toString(agentFields(spec).get(SETUP), ""), ON_EXIT, spec.onExit()));
+        var fields = agentFields(spec);
+        var scripts = new TreeMap<>(Map.of(SETUP, Objects.toString(fields.get(SETUP), ""), FLEX,
+                Objects.toString(fields.get(FLEX), ""), ON_EXIT, spec.onExit()));
         if (!spec.script().isEmpty()) {
             scripts.put(TASK, spec.script());
         }
@@ -58,6 +62,8 @@ public final class TaskScripts {
                     return "repairs: is '" + correction.getValue() + "', allowed are whole numbers from 0 to "
                             + MAX_REPAIRS;
                 }
+            } else if (key.equals(FLEX) && !List.of("true", "false", "").contains(correction.getValue())) {
+                return "flex: is '" + correction.getValue() + "', allowed are true and false";
             } else if (!known.contains(key)) {
                 return "corrections: the task has no " + key + "; a retry can correct " + String.join(", ", known);
             }
@@ -86,9 +92,15 @@ public final class TaskScripts {
         }
         next.consensus(new DecisionSettings(settings));
         var setup = corrections.get(SETUP);
-        if (setup != null) {
+        var flex = corrections.get(FLEX);
+        if (setup != null || flex != null) {
             var fields = agentFields(spec);
-            fields.compute(SETUP, (_, _) -> setup.isEmpty() ? null : setup);
+            if (setup != null) {
+                fields.compute(SETUP, (_, _) -> setup.isEmpty() ? null : setup);
+            }
+            if (flex != null) {
+                fields.compute(FLEX, (_, _) -> flex.isEmpty() ? null : Boolean.valueOf(flex));
+            }
             next.agentFields(fields.isEmpty() ? "" : Json.write(fields));
         }
         return next.build();

@@ -10,4 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param cost null: the model has no price
  * @param currency as in {@link CostBasis}; without a price, the one in which the swarm counts
  */
-public record CallQuote(String model, @Nullable BigDecimal cost, @Nullable String currency) {}
+public record CallQuote(String model, @Nullable BigDecimal cost, @Nullable String currency) {
+    /** Whether the call may wait for minutes in the provider's queue, however few calls the swarm makes. */
+    public boolean inFlexTier() {
+        return model.endsWith(ModelUsage.FLEX);
+    }
+}

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param cost in the currency of its basis; null: one of the calls had no price
  */
 public record ModelUsage(String model, TokenUsage usage, @Nullable BigDecimal cost, CostBasis basis) {
+    /** Follows the name of a model for its calls in the flex tier. Ledgers store it, so never change it. */
+    public static final String FLEX = " (flex)";
+    /** The same for the calls that have asked for that tier, and were served at the full price. */
+    public static final String FULL_PRICE = " (full price)";
     /** Scripts may choose any name, so a list keeps this many, and adds up the rest under {@link #OTHERS}. */
     private static final int MAX_MODELS = 16;
     private static final String OTHERS = "(others)";

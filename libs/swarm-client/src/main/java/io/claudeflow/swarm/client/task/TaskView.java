@@ -1,7 +1,10 @@
 package io.claudeflow.swarm.client.task;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.mesh.llm.ModelUsage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,13 +59,25 @@ public record TaskView(String name, @Nullable KubeObject resource, TaskStatus st
                 && resource.json().at("/spec/subtasks").valueStream().anyMatch(subtask -> subtask.has("items"));
     }
 
-    /** Calls have no cost if the limit was added later, or if an operator of an older release has submitted the task without it. */
+    /** Where the cost is not what the task has asked for. */
     public List<String> costWarnings() {
-        var task = resource();
         var usage = status().usage();
-        return task != null && task.json().at("/spec/budget/cost").isNumber() && usage != null && usage.calls() > 0
-                && usage.cost().amount() == null
-                        ? List.of("some calls of this task have no cost, so budget.cost has not limited them")
-                        : List.of();
+        if (usage == null) {
+            return List.of();
+        }
+        var warnings = new ArrayList<String>();
+        // Calls have no cost if the limit was added later, or if an operator of an older release has submitted the task without it.
+        if (resource != null && resource.json().at("/spec/budget/cost").isNumber() && usage.calls() > 0
+                && usage.cost().amount() == null) {
+            warnings.add("some calls of this task have no cost, so budget.cost has not limited them");
+        }
+        for (var used : usage.cost().models()) {
+            if (used.model().endsWith(ModelUsage.FULL_PRICE)) {
+                warnings.add("the provider has not confirmed the flex tier for some calls of "
+                        + Phrases.printable(used.model().replace(ModelUsage.FULL_PRICE, ""))
+                        + ", so they count at the full price");
+            }
+        }
+        return warnings;
     }
 }

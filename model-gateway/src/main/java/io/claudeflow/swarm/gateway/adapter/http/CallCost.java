@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.gateway.adapter.http;
 
+import io.claudeflow.swarm.mesh.gateway.FlexTier;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.Prices;
 import io.claudeflow.swarm.mesh.llm.CallQuote;
@@ -9,36 +10,68 @@ import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import java.math.BigDecimal;
 import java.time.Instant;
 
-/**
- * Prices one call of a model, before it is sent and after it has ended.
- *
- * @param label the model's name in the usage
- */
-record CallCost(Prices prices, GatewayConfig.Provider provider, ModelRequest request, String label) {
+/** Prices one call of a model, before it is sent and after it has ended. */
+final class CallCost {
     /** The output that is reserved for a request without a limit on it. */
     private static final long USUAL_OUTPUT = 4_096;
+    private static final int MAX_MODEL_CHARS = 200;
+
+    private final Prices prices;
+    private final GatewayConfig.Provider provider;
+    private final ModelRequest request;
+    private final FlexCall flex;
+    /** The model's name in the usage, without its tier. */
+    private final String name;
+
+    CallCost(Prices prices, Providers.Target target, ModelRequest request, FlexCall flex) {
+        this.prices = prices;
+        this.request = request;
+        this.flex = flex;
+        provider = target.provider().config();
+        var model = request.model();
+        name = (model.isEmpty() ? "(unnamed)" : model.substring(0, Math.min(MAX_MODEL_CHARS, model.length())))
+                + (target.fallback() ? " (" + target.provider().host() + ")" : "");
+    }
 
     /** It assumes that nothing is read from the cache. */
     CallQuote quote(long inputTokens, Instant now) {
         var most = new TokenUsage(1, inputTokens, 0, request.maxOutput() > 0 ? request.maxOutput() : USUAL_OUTPUT);
         var cost = request.generates()
                 ? prices.find(provider, request.model(), inputTokens, now)
-                        .map(known -> known.price().of(most, 0).max(known.price().of(most, inputTokens)))
+                        .map(known -> price(known, request.flex()))
+                        .map(price -> price.of(most, 0).max(price.of(most, inputTokens)))
                         .orElse(null)
                 : BigDecimal.ZERO;
-        return new CallQuote(label, cost, prices.inDollars() ? CostBasis.DOLLARS : null);
+        return new CallQuote(label(request.flex()), cost, prices.inDollars() ? CostBasis.DOLLARS : null);
     }
 
-    /** A cost that the provider has reported comes before any price. */
-    ModelUsage charge(UsageMeter meter, Instant now) {
+    /**
+     * A cost that the provider has reported comes before any price.
+     *
+     * @param charged whether the provider has worked on the request
+     */
+    ModelUsage charge(boolean charged, UsageMeter meter, Instant now) {
+        if (!charged || !request.generates()) {
+            return new ModelUsage(label(request.flex()), TokenUsage.NONE, null, CostBasis.NONE);
+        }
+        boolean discounted = flex.isDiscounted(meter);
+        var label = label(discounted);
         var used = meter.usage();
         var reported = meter.reportedCost();
         if (reported != null && prices.inDollars()) {
             return new ModelUsage(label, used, reported, CostBasis.EXACT_DOLLARS);
         }
         return prices.find(provider, request.model(), used.input(), now)
-                .map(known -> new ModelUsage(label, used, known.price().of(used, meter.cacheWrites()),
+                .map(known -> new ModelUsage(label, used, price(known, discounted).of(used, meter.cacheWrites()),
                         known.basis().withEstimatedTokens(meter.isEstimate() && !known.isFree())))
                 .orElse(new ModelUsage(label, used, null, CostBasis.NONE));
+    }
+
+    private GatewayConfig.Price price(Prices.Known known, boolean discounted) {
+        return discounted ? FlexTier.price(known.price(), request.model()) : known.price();
+    }
+
+    private String label(boolean discounted) {
+        return request.flex() ? name + (discounted ? ModelUsage.FLEX : ModelUsage.FULL_PRICE) : name;
     }
 }

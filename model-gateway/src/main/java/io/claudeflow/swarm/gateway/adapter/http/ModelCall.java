@@ -11,8 +11,6 @@ import io.claudeflow.swarm.mesh.gateway.Prices;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
-import io.claudeflow.swarm.mesh.llm.CostBasis;
-import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -40,7 +38,6 @@ final class ModelCall {
     private static final int LEDGER_TIMEOUT_SECONDS = 10;
     /** The status in logs and metrics of a call whose client has left, as in nginx. */
     private static final int CLIENT_LEFT = 499;
-    private static final int MAX_MODEL_CHARS = 200;
     /**
      * The minimum time that this machine must have slept before a request is sent again. A connection survives a shorter pause, and the second request
      * would have to be paid for too.
@@ -55,7 +52,7 @@ final class ModelCall {
     private final Provider provider;
     private final ModelRequest request;
     private final HttpServerResponse response;
-    private final String modelLabel;
+    private final FlexCall flex;
     private final CallCost pricing;
     private final RetryRule retries;
     private final Instant waitingSince;
@@ -92,12 +89,10 @@ final class ModelCall {
         response = caller.request().response();
         meter = new UsageMeter(request);
         retries = new RetryRule(provider.config().local(), hasFallback);
-        var model = request.model();
-        modelLabel = (model.isEmpty() ? "(unnamed)" : model.substring(0, Math.min(MAX_MODEL_CHARS, model.length())))
-                + (target.fallback() ? " (" + provider.host() + ")" : "");
-        pricing = new CallCost(parts.prices(), provider.config(), request, modelLabel);
+        flex = new FlexCall(provider, request, caller.run().step(), parts.clock()::nanos);
+        pricing = new CallCost(parts.prices(), target, request, flex);
         waitingSince = parts.admissions().now();
-        hints = new WaitHints(parts, caller, provider);
+        hints = new WaitHints(parts, caller, provider, flex);
     }
 
     /** Sends the answer or an error to the client, and then completes with true. Completes with false if the next provider has to answer instead. */
@@ -187,6 +182,7 @@ final class ModelCall {
                     if (outage.isPresent()) {
                         return endTurn(false).andThen(_ -> giveUp(outage.get())).mapEmpty();
                     }
+                    flex.requireTier();
                     return provider.send(new Provider.Call(request, caller.request().headers(), parts.timeout(),
                             opened -> upstream = opened)).compose(this::onAnswer).mapEmpty();
                 })
@@ -209,8 +205,7 @@ final class ModelCall {
         }
         meter.headers(answer.headers());
         return answer.body().onSuccess(body -> {
-            meter.answer(body);
-            var error = request.generates() ? ErrorBodies.status(body.toString()) : OptionalInt.empty();
+            var error = meter.answer(body);
             if (error.isEmpty()) {
                 provider.availability().responded();
             }
@@ -261,6 +256,13 @@ final class ModelCall {
 
     private void onErrorAnswer(HttpClientResponse answer, int sentStatus, Buffer error) {
         var body = parts.keys().masked(error.toString());
+        if (flex.lacksCapacity(sentStatus, body)) {
+            upstream = null;
+            var _ = endTurn(meter.counted());
+            flex.pause(answer.headers(), body)
+                    .ifPresentOrElse(this::attemptAfter, () -> giveUp(flex.exhausted()));
+            return;
+        }
         int status = ProviderQuirks.isPassingLackOfCredit(sentStatus, body,
                 answer.headers().contains(HttpReply.RETRY_AFTER)) ? RetryRule.TOO_MANY_REQUESTS : sentStatus;
         overloaded = RetryRule.overloaded(status, body);
@@ -346,10 +348,14 @@ final class ModelCall {
         if (pause.isPresent() && status == RetryRule.TOO_MANY_REQUESTS) {
             // The leader holds back all calls to this provider, so that priorities apply afterwards.
             attempt(pause.get());
-        } else if (pause.isPresent()) {
-            parts.vertx().setTimer(pause.get().toMillis(), _ -> attempt(Duration.ZERO));
+        } else {
+            pause.ifPresent(this::attemptAfter);
         }
         return pause.isPresent();
+    }
+
+    private void attemptAfter(Duration pause) {
+        parts.vertx().setTimer(pause.toMillis(), _ -> attempt(Duration.ZERO));
     }
 
     /** @param charged whether the provider has worked on the request */
@@ -359,9 +365,7 @@ final class ModelCall {
         if (endingTurn == null) {
             return Future.succeededFuture();
         }
-        var used = charged && request.generates()
-                ? pricing.charge(meter, parts.admissions().now())
-                : new ModelUsage(modelLabel, TokenUsage.NONE, null, CostBasis.NONE);
+        var used = pricing.charge(charged, meter, parts.admissions().now());
         usage = usage.plus(used.usage());
         cost = cost.add(Objects.requireNonNullElse(used.cost(), BigDecimal.ZERO));
         return parts.admissions()

@@ -167,7 +167,8 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
         return callNext(routing, caller,
                 providers.targets(caller.run(), ModelRequest.portable(path), parts.admissions().now()).iterator(),
                 choice -> {
-                    Supplier<ModelRequest> read = () -> ModelRequest.of(method, path, query, body, choice);
+                    Supplier<ModelRequest> read = () -> ModelRequest.of(method, path, query, body, choice,
+                            caller.run().flex());
                     return body.length() <= SHORT_BODY
                             ? Future.succeededFuture(read.get())
                             : parts.vertx().executeBlocking(read::get, false);

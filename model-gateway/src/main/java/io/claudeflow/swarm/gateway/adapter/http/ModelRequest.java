@@ -21,9 +21,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +35,16 @@ import org.jspecify.annotations.Nullable;
  * @param path below the provider's base URL, with the query
  * @param generates whether it makes the model work, and so counts towards the budgets
  * @param hidesUsage whether the gateway has asked for the usage of a stream, which the client does not expect
+ * @param flex whether it asks for the flex tier, because its task does
  * @param maxOutput the tokens to reserve for its answers, which is the client's limit if it has one; 0: none
  * @param sha256 of the body, for the audit log
  * @param textBytes the length of the body, in which each file or picture counts as {@value #ATTACHMENT_BYTES}
  */
 record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, String model, boolean generates,
-        boolean hidesUsage, long maxOutput, String sha256, long textBytes) {
+        boolean hidesUsage, boolean flex, long maxOutput, String sha256, long textBytes) {
+    /** The field of a request and of its answer with the tier, and its value for the flex tier. */
+    static final String SERVICE_TIER = "service_tier";
+    static final String FLEX = "flex";
     private static final String EMBEDDINGS = "/embeddings";
     private static final String MODELS = "/models/";
     private static final Pattern MODEL_NAME = Pattern.compile("(?!.*(\\.\\.|%2[eE5]))[\\w.:@%/-]+");
@@ -48,6 +54,11 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
             .compile("(?:url|data)\":\"(?:data:[\\w/+.-]++;base64,)?[A-Za-z0-9+/=]++\"");
     /** These fields hold the response format together with unrelated settings, such as the effort, which a request with a format must not lose. */
     private static final Set<String> OPTION_GROUPS = Set.of("output_config", "text");
+    private static final List<String> OUTPUT_LIMITS = List.of("max_tokens", "max_completion_tokens",
+            "max_output_tokens");
+    private static final Set<String> API_PATHS = Stream.of(ModelApi.values())
+            .map(ModelApi::path)
+            .collect(Collectors.toUnmodifiableSet());
     private static final int MAX_CHOICES = 128;
     private static final Pattern SUBPATH = Pattern.compile("(/[\\w-]+)*");
     /** Keeps every number as it was written, and has no limit for a text beyond that of the body. */
@@ -61,15 +72,17 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
             .build();
 
     private ModelRequest(ModelApi api, HttpMethod method, String path, byte[] body, String model, boolean generates,
-            boolean hidesUsage, long maxOutput) {
-        this(api, method, path, Buffer.buffer(body), model, generates, hidesUsage, maxOutput,
+            boolean hidesUsage, boolean flex, long maxOutput) {
+        this(api, method, path, Buffer.buffer(body), model, generates, hidesUsage, flex, maxOutput,
                 HexFormat.of().formatHex(Sha256.digest(body.length).digest(body)), textBytes(body));
     }
 
     private static long textBytes(byte[] body) {
-        return body.length <= ATTACHMENT_BYTES
+        var text = body.length <= ATTACHMENT_BYTES ? "" : new String(body, StandardCharsets.ISO_8859_1);
+        // Most long prompts have no attachment, and the pattern is much slower than these two searches.
+        return !text.contains("url\":\"") && !text.contains("data\":\"")
                 ? body.length
-                : body.length - ATTACHMENT.matcher(new String(body, StandardCharsets.ISO_8859_1))
+                : body.length - ATTACHMENT.matcher(text)
                         .results()
                         .mapToLong(found -> Math.max(0, found.end() - found.start() - ATTACHMENT_BYTES))
                         .sum();
@@ -77,12 +90,12 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
 
     /** A GET that costs nothing. */
     static ModelRequest get(ModelApi api, String path) {
-        return new ModelRequest(api, HttpMethod.GET, path, new byte[0], "", false, false, 0);
+        return new ModelRequest(api, HttpMethod.GET, path, new byte[0], "", false, false, false, 0);
     }
 
     /** Whether any provider of its API can serve that path. Stored responses and the vectors of embeddings belong to one. */
     static boolean portable(String path) {
-        return Stream.of(ModelApi.values()).anyMatch(api -> api.path().equals(path));
+        return API_PATHS.contains(path);
     }
 
     boolean embeds() {
@@ -91,7 +104,7 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
 
     /** Throws NotFound or Invalid. */
     static ModelRequest of(HttpMethod method, String path, @Nullable String query, Buffer body,
-            AgentModel.Choice choice) {
+            AgentModel.Choice choice, boolean flex) {
         if (method.equals(HttpMethod.GET) && path.startsWith(MODELS) && MODEL_NAME.matcher(path).matches()) {
             return get(choice.api(), path);
         }
@@ -99,15 +112,9 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
         if (method.equals(HttpMethod.POST) && path.equals(EMBEDDINGS)) {
             // The agent's model is not one for embeddings, so the request keeps its own.
             return new ModelRequest(ModelApi.CHAT, method, target, body.getBytes(), object(body).path("model").asText(),
-                    true, false, 0);
+                    true, false, false, 0);
         }
-        var api = Stream.of(ModelApi.values())
-                .filter(one -> path.startsWith(one.path())
-                        && SUBPATH.matcher(path.substring(one.path().length())).matches())
-                .findFirst()
-                .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND,
-                        "the gateway does not pass " + path
-                                + " through, only /chat/completions, /responses, /messages, /embeddings and /models"));
+        var api = api(path);
         var subpath = path.substring(api.path().length());
         if (subpath.startsWith("/batches")) {
             throw uncounted("batches");
@@ -118,16 +125,20 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
         }
         if (body.length() == 0 && !generates) {
             return new ModelRequest(api, method, target, new byte[0], Objects.toString(choice.model(), ""), false,
-                    false, 0);
+                    false, false, 0);
         }
         var fields = object(body);
         boolean hidesUsage = subpath.isEmpty() && complete(fields, api, choice);
         if (choice.model() != null && (generates || fields.has("model"))) {
             fields.put("model", choice.model());
         }
-        long maxOutput = Stream.of("max_tokens", "max_completion_tokens", "max_output_tokens")
-                .mapToInt(name -> fields.path(name).asInt())
-                .reduce(0, Math::max);
+        if (flex && generates) {
+            fields.put(SERVICE_TIER, FLEX);
+        }
+        long maxOutput = 0;
+        for (var name : OUTPUT_LIMITS) {
+            maxOutput = Math.max(maxOutput, fields.path(name).asInt());
+        }
         // Messages requires this field. Executor llm leaves it out, so that the options can set it.
         if (api == ModelApi.MESSAGES && subpath.isEmpty() && !fields.has("max_tokens")) {
             // Reserving the whole limit in a budget would let only a few calls run at once.
@@ -136,11 +147,22 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
         }
         try {
             return new ModelRequest(api, method, target, JSON.writeValueAsBytes(fields), fields.path("model").asText(),
-                    generates, hidesUsage,
+                    generates, hidesUsage, flex && generates,
                     maxOutput * Math.clamp(fields.path("n").asInt(), 1, MAX_CHOICES));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static ModelApi api(String path) {
+        for (var api : ModelApi.values()) {
+            if (path.equals(api.path())
+                    || path.startsWith(api.path()) && SUBPATH.matcher(path.substring(api.path().length())).matches()) {
+                return api;
+            }
+        }
+        throw new SwarmException(ErrorCode.NOT_FOUND, "the gateway does not pass " + path
+                + " through, only /chat/completions, /responses, /messages, /embeddings and /models");
     }
 
     private static ObjectNode object(Buffer body) {

@@ -1,10 +1,12 @@
 package io.claudeflow.swarm.gateway.adapter.http;
 
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.HttpReply;
 import io.claudeflow.swarm.kit.http.TcpKeepAlive;
 import io.claudeflow.swarm.kit.names.ConnectTimeLookup;
 import io.claudeflow.swarm.kit.outbound.Outbound;
+import io.claudeflow.swarm.mesh.gateway.FlexTier;
 import io.claudeflow.swarm.mesh.gateway.GatewayConfig;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
@@ -40,12 +42,20 @@ final class Provider {
     /** llama-server closes a connection after 5 idle seconds, and a request that meets this has to be sent again. */
     private static final int KEEP_ALIVE_SECONDS = 4;
     private static final String ANTHROPIC_VERSION = "anthropic-version";
+    /** Gemini aims to answer a call of the flex tier within this time, and OpenAI recommends it as a timeout. */
+    private static final Duration FLEX_QUEUE = Duration.ofMinutes(15);
+    private static final int MAX_REMEMBERED = 1_000;
 
     private final GatewayConfig.Provider config;
     private final Keys keys;
     private final Outbound outbound;
     private final HttpClient client;
     private final String id;
+    private final String host;
+    private final Optional<String> problem;
+    private final LruCache<String, String> urlsByPath = new LruCache<>(MAX_REMEMBERED);
+    private final LruCache<String, Optional<String>> flexProblems = new LruCache<>(MAX_REMEMBERED);
+    private final LruCache<String, FlexCall.TaskHistory> flexHistories = new LruCache<>(MAX_REMEMBERED);
     private final Map<ModelApi, Style> accepted = new EnumMap<>(ModelApi.class);
     private final AnswerHistory answers = new AnswerHistory();
     private final Availability availability = new Availability();
@@ -62,6 +72,10 @@ final class Provider {
         this.outbound = outbound;
         this.config = config;
         this.keys = keys;
+        host = name().replaceFirst("^https?://([^/]*@)?", "").replaceFirst("(:\\d+)?(/.*)?$", "");
+        problem = config.endpoint().matches("https?://[^/?\\s]+\\S*")
+                ? Optional.empty()
+                : Optional.of("llm.endpoint: '" + name() + "' is not a URL such as https://api.openai.com/v1");
         var options = outbound.clientOptions()
                 .setConnectTimeout((int) CONNECT.toMillis())
                 .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
@@ -94,7 +108,20 @@ final class Provider {
     }
 
     String host() {
-        return name().replaceFirst("^https?://([^/]*@)?", "").replaceFirst("(:\\d+)?(/.*)?$", "");
+        return host;
+    }
+
+    boolean isGemini() {
+        return host.equals("generativelanguage.googleapis.com");
+    }
+
+    /** See {@link FlexTier#problem}. */
+    Optional<String> flexProblem(String model, ModelApi api) {
+        return flexProblems.get(api + "/" + model, () -> FlexTier.problem(config, model, api));
+    }
+
+    LruCache<String, FlexCall.TaskHistory> flexHistories() {
+        return flexHistories;
     }
 
     void markDown(Instant now) {
@@ -127,16 +154,14 @@ final class Provider {
 
     /** Why the endpoint cannot be used. */
     Optional<String> problem() {
-        return config.endpoint().matches("https?://[^/?\\s]+\\S*")
-                ? Optional.empty()
-                : Optional.of("llm.endpoint: '" + name() + "' is not a URL such as https://api.openai.com/v1");
+        return problem;
     }
 
     /** Sends a request with the provider's key instead of the client's. */
     Future<HttpClientResponse> send(Call call) {
-        problem().ifPresent(problem -> {
-            throw new SwarmException(GatewayProtocol.PROVIDER_DOWN, problem);
-        });
+        if (problem.isPresent()) {
+            throw new SwarmException(GatewayProtocol.PROVIDER_DOWN, problem.get());
+        }
         var style = accepted.get(call.request().api());
         return style == null ? probe(call, new Style(false, keyHeaders(call).getFirst())) : send(call, style);
     }
@@ -168,10 +193,15 @@ final class Provider {
 
     private Future<HttpClientResponse> send(Call call, Style style) {
         var request = call.request();
-        var options = outbound.request(url(config.endpoint(), (style.addsVersion() ? "/v1" : "") + request.path()))
+        var path = style.addsVersion() ? "/v1" + request.path() : request.path();
+        var options = outbound.request(urlsByPath.get(path, () -> url(config.endpoint(), path)))
                 .setMethod(request.method())
-                .setIdleTimeout(call.timeout().toMillis())
+                .setIdleTimeout((request.flex() ? call.timeout().plus(FLEX_QUEUE) : call.timeout()).toMillis())
                 .putHeader(HttpReply.CONTENT_TYPE, "application/json");
+        if (request.flex() && isGemini()) {
+            // It tells Gemini how long the request may wait in the queue.
+            options.putHeader("X-Server-Timeout", String.valueOf(FLEX_QUEUE.toSeconds()));
+        }
         var key = keys.of(config.key());
         if (key != null) {
             options.putHeader(style.keyHeader(),

@@ -30,7 +30,11 @@ final class Providers {
     private final List<GatewayConfig.Key> neededKeys;
 
     /** @param fallback whether it is one of {@code llm.fallbacks} */
-    record Target(Provider provider, AgentModel.Choice choice, boolean fallback) {}
+    record Target(Provider provider, AgentModel.Choice choice, boolean fallback) {
+        boolean mayHaveFlexTier() {
+            return provider.flexProblem(Objects.toString(choice.model(), ""), choice.api()).isEmpty();
+        }
+    }
 
     Providers(Vertx vertx, GatewayConfig config, Keys keys, Outbound outbound) {
         this.keys = keys;
@@ -89,6 +93,7 @@ final class Providers {
         return (withFallbacks ? first.withFallbacks() : List.of(first)).stream()
                 .flatMap(choice -> Stream.ofNullable(byId.get(choice.provider()))
                         .map(provider -> new Target(provider, choice, !choice.equals(first))))
+                .filter(target -> !run.flex() || !target.fallback() || target.mayHaveFlexTier())
                 .sorted(Comparator.comparing(target -> target.provider().isDown(now)))
                 .toList();
     }

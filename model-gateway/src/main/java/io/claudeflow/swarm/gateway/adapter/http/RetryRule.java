@@ -58,9 +58,7 @@ final class RetryRule {
         if (!limited && !passing || "false".equals(headers.get(GatewayProtocol.SHOULD_RETRY))) {
             return Optional.empty();
         }
-        var pause = asked(headers, "retry-after-ms", 1).or(() -> asked(headers, HttpReply.RETRY_AFTER, 1_000))
-                .or(() -> askedInBody(body))
-                .orElseGet(() -> Duration.ofMillis(backoff.nextJittered()));
+        var pause = askedPause(headers, body).orElseGet(() -> Duration.ofMillis(backoff.nextJittered()));
         var patience = hasFallback
                 ? limited ? RETRY_TIMEOUT : BEFORE_FALLBACK
                 : limited || starting ? RATE_LIMIT_TIMEOUT : RETRY_TIMEOUT;
@@ -92,6 +90,12 @@ final class RetryRule {
         return (status >= 500 || status == 408)
                 && List.of(ProviderQuirks.Refusal.OTHER, ProviderQuirks.Refusal.OVERLOAD)
                         .contains(ProviderQuirks.Refusal.of(status, body));
+    }
+
+    /** The pause that the provider asks for in its refusal. */
+    static Optional<Duration> askedPause(MultiMap headers, String body) {
+        return asked(headers, "retry-after-ms", 1).or(() -> asked(headers, HttpReply.RETRY_AFTER, 1_000))
+                .or(() -> askedInBody(body));
     }
 
     /** Gemini has the pause only in its error, and so has OpenRouter if it has already sent the status 200. */

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.gateway.adapter.http;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
@@ -9,10 +10,10 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the usage from an answer, or from its server-sent events. It estimates what the provider does not report. */
@@ -26,6 +27,12 @@ final class UsageMeter {
     private static final Pattern WRITTEN = Pattern.compile(
             "\"(?:content|text|delta|arguments|partial_json|thinking|reasoning|reasoning_content)\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)*+)");
     private static final Pattern USAGE = Pattern.compile("\"usage\"\\s*:\\s*\\{[^{}]*+(\\{[^{}]*+}[^{}]*+)*+}");
+    private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?([eE]-?\\d+)?");
+    private static final List<JsonPointer> USAGE_PLACES = ErrorBodies.pointers(ProviderQuirks.USAGE_PLACES);
+    private static final List<JsonPointer> CACHE_READS = ErrorBodies.pointers(ProviderQuirks.CACHE_READ_FIELDS);
+    private static final List<JsonPointer> CACHE_WRITES = ErrorBodies.pointers(ProviderQuirks.CACHE_WRITE_FIELDS);
+    private static final List<JsonPointer> OUTPUTS = ErrorBodies
+            .pointers(List.of("/completion_tokens", "/output_tokens"));
 
     private final ModelRequest request;
     private Buffer partial = Buffer.buffer();
@@ -35,16 +42,19 @@ final class UsageMeter {
     private long output;
     private long estimatedOutput;
     private boolean finalCount;
+    private boolean wholeAnswer;
     private @Nullable BigDecimal reportedCost;
+    private @Nullable String serviceTier;
 
     UsageMeter(ModelRequest request) {
         this.request = request;
     }
 
-    /** Reads LiteLLM's header, which has 0 for a stream and for a model that LiteLLM has no price for. */
+    /** Reads Gemini's header with the tier, and LiteLLM's with the cost. That has 0 for a stream and for a model that LiteLLM has no price for. */
     void headers(MultiMap headers) {
-        var cost = Objects.toString(headers.get("x-litellm-response-cost"), "");
-        if (cost.matches("\\d+(\\.\\d+)?([eE]-?\\d+)?")) {
+        serviceTier = headers.get("x-gemini-service-tier");
+        var cost = headers.get("x-litellm-response-cost");
+        if (cost != null && NUMBER.matcher(cost).matches()) {
             takeCost(Double.parseDouble(cost));
         }
     }
@@ -56,16 +66,20 @@ final class UsageMeter {
         }
     }
 
-    /** Reads a whole answer. */
-    void answer(Buffer body) {
-        if (request.embeds()) {
+    /** Reads a whole answer. Returns the status that it should have had if it is an error; see {@link ErrorBodies#status}. */
+    OptionalInt answer(Buffer body) {
+        var text = body.toString();
+        if (request.embeds() && !ErrorBodies.hasError(text)) {
             // Megabytes of vectors are not parsed on the event loop, and are no tokens.
-            var usage = USAGE.matcher(body.toString());
-            var _ = usage.find() && read("{" + usage.group() + "}");
-            return;
+            var usage = USAGE.matcher(text);
+            text = usage.find() ? "{" + usage.group() + "}" : "{}";
         }
-        estimatedOutput = body.length() / BYTES_PER_TOKEN;
-        var _ = read(body.toString());
+        var json = ErrorBodies.parse(text);
+        estimatedOutput = request.embeds() ? 0 : body.length() / BYTES_PER_TOKEN;
+        var _ = read(json);
+        var error = request.generates() ? ErrorBodies.status(json) : OptionalInt.empty();
+        wholeAnswer = error.isEmpty();
+        return error;
     }
 
     /** Reads the next piece of a stream, and returns the complete lines that the client gets. */
@@ -98,32 +112,33 @@ final class UsageMeter {
                             BYTES_PER_TOKEN))
                     .sum();
         }
-        boolean onlyUsage = text.contains("_tokens") && read(text.substring(DATA.length()));
+        boolean onlyUsage = text.contains("_tokens") && read(ErrorBodies.parse(text.substring(DATA.length())));
         return onlyUsage && request.hidesUsage() ? Buffer.buffer() : line;
     }
 
     /** Returns whether the JSON is a chunk of a chat that has the usage and no choices. */
-    private boolean read(String text) {
-        var json = ErrorBodies.parse(text);
-        var usage = ProviderQuirks.USAGE_PLACES.stream()
-                .map(json::at)
-                .filter(JsonNode::isObject)
-                .findFirst();
-        // Anthropic's first event has only the input's count.
-        finalCount |= usage.isPresent() && !json.path("type").asText().equals("message_start");
-        usage.ifPresent(this::take);
-        return usage.isPresent() && json.path("choices").isEmpty();
+    private boolean read(JsonNode json) {
+        // An event of Responses has the answer as its field.
+        var tier = (json.has("response") ? json.path("response") : json).path(ModelRequest.SERVICE_TIER);
+        serviceTier = tier.isTextual() ? tier.asText() : serviceTier;
+        for (var place : USAGE_PLACES) {
+            var usage = json.at(place);
+            if (usage.isObject()) {
+                // Anthropic's first event has only the input's count.
+                finalCount |= !json.path("type").asText().equals("message_start");
+                take(usage);
+                return json.path("choices").isEmpty();
+            }
+        }
+        return false;
     }
 
     /** Counts in a stream are cumulative. Anthropic's totals leave out the iterations of a compaction and of an advisor. */
     private void take(JsonNode usage) {
-        var iterations = usage.path("iterations").valueStream().toList();
-        for (var parts : List.of(List.of(usage), iterations)) {
-            input = Math.max(input, sum(parts, UsageMeter::input));
-            cached = Math.max(cached, sum(parts, part -> max(part, ProviderQuirks.CACHE_READ_FIELDS)));
-            cacheWrites = Math.max(cacheWrites, sum(parts, part -> max(part, ProviderQuirks.CACHE_WRITE_FIELDS)));
-            output = Math.max(output, sum(parts, part -> max(part, List.of("/completion_tokens", "/output_tokens"))));
-        }
+        input = Math.max(input, count(usage, UsageMeter::input));
+        cached = Math.max(cached, count(usage, part -> max(part, CACHE_READS)));
+        cacheWrites = Math.max(cacheWrites, count(usage, part -> max(part, CACHE_WRITES)));
+        output = Math.max(output, count(usage, part -> max(part, OUTPUTS)));
         // xAI and Gemini count the reasoning only in the total.
         output = Math.max(output, input == 0 ? 0 : usage.path("total_tokens").asLong() - input);
         // With a user's own key at OpenRouter, the cost is only OpenRouter's fee.
@@ -137,17 +152,35 @@ final class UsageMeter {
         long prompt = usage.path("prompt_tokens").asLong();
         return prompt > 0
                 ? prompt
-                : Stream.of("input_tokens", "cache_read_input_tokens", "cache_creation_input_tokens")
-                        .mapToLong(field -> usage.path(field).asLong())
-                        .sum();
+                : usage.path("input_tokens").asLong() + usage.path("cache_read_input_tokens").asLong()
+                        + usage.path("cache_creation_input_tokens").asLong();
     }
 
-    private static long sum(List<JsonNode> parts, ToLongFunction<JsonNode> count) {
-        return parts.stream().mapToLong(count).sum();
+    /** The total, or the sum of the iterations if that is larger. */
+    private static long count(JsonNode usage, ToLongFunction<JsonNode> tokens) {
+        long sum = 0;
+        for (var iteration : usage.path("iterations")) {
+            sum += tokens.applyAsLong(iteration);
+        }
+        return Math.max(sum, tokens.applyAsLong(usage));
     }
 
-    private static long max(JsonNode usage, List<String> fields) {
-        return fields.stream().mapToLong(field -> usage.at(field).asLong()).max().orElse(0);
+    private static long max(JsonNode usage, List<JsonPointer> fields) {
+        long max = 0;
+        for (var field : fields) {
+            max = Math.max(max, usage.at(field).asLong());
+        }
+        return max;
+    }
+
+    /** The tier that has served the call, if the provider has named it. */
+    Optional<String> serviceTier() {
+        return Optional.ofNullable(serviceTier);
+    }
+
+    /** Whether the answer has arrived up to the point at which a provider names its tier. */
+    boolean hasAnswer() {
+        return wholeAnswer || finalCount;
     }
 
     TokenUsage usage() {

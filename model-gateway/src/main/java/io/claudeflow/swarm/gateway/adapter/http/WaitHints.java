@@ -12,14 +12,16 @@ final class WaitHints {
     private final ModelCall.Parts parts;
     private final GatewayCaller caller;
     private final Provider provider;
+    private final FlexCall flex;
     private final long startNanos = System.nanoTime();
     /** Why the call waits, as the client was last told; empty: it does not. */
     private String told = "";
 
-    WaitHints(ModelCall.Parts parts, GatewayCaller caller, Provider provider) {
+    WaitHints(ModelCall.Parts parts, GatewayCaller caller, Provider provider, FlexCall flex) {
         this.parts = parts;
         this.caller = caller;
         this.provider = provider;
+        this.flex = flex;
     }
 
     /** The call waits for its turn. */
@@ -28,8 +30,8 @@ final class WaitHints {
             return;
         }
         var perMinute = parts.admissions().requestsPerMinute();
-        tell(provider.availability()
-                .delay(parts.clock().nanos())
+        tell(flex.delay()
+                .or(() -> provider.availability().delay(parts.clock().nanos()))
                 .map(delay -> "the provider " + provider.host() + " " + delay)
                 .orElse(perMinute == null
                         ? told

@@ -26,7 +26,7 @@ class PassThroughTest {
             "{\"temperature\":0.2,\"seed\":1}", List.of());
 
     private static ModelRequest request(String path, String body) {
-        return ModelRequest.of(HttpMethod.POST, path, null, Buffer.buffer(body.replace('\'', '"')), CHOICE);
+        return ModelRequest.of(HttpMethod.POST, path, null, Buffer.buffer(body.replace('\'', '"')), CHOICE, false);
     }
 
     @Test
@@ -43,7 +43,8 @@ class PassThroughTest {
         var choice = new AgentModel.Choice("p", "ours", ModelApi.MESSAGES, "{\"output_config\":{\"effort\":\"low\"}}",
                 List.of());
         var body = ModelRequest
-                .of(HttpMethod.POST, "/messages", null, Buffer.buffer("{\"output_config\":{\"format\":1}}"), choice)
+                .of(HttpMethod.POST, "/messages", null, Buffer.buffer("{\"output_config\":{\"format\":1}}"), choice,
+                        false)
                 .body()
                 .toString();
         assertTrue(body.contains("{\"format\":1,\"effort\":\"low\"}"), body);
@@ -95,7 +96,7 @@ class PassThroughTest {
     @Test
     void missingUsageIsEstimated() {
         var meter = new UsageMeter(request("/responses", "{'input':'" + "word".repeat(100) + "'}"));
-        meter.answer(Buffer.buffer("not JSON".repeat(10)));
+        var _ = meter.answer(Buffer.buffer("not JSON".repeat(10)));
         assertEquals(new TokenUsage(1, 106, 0, 20), meter.usage());
     }
 

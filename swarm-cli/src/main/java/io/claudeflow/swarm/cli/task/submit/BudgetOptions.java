@@ -10,4 +10,7 @@ public final class BudgetOptions {
     public @Nullable Long tokens;
     @Option(names = "--max-cost", paramLabel = "DOLLARS", converter = MaxCost.class, description = "The same for what the calls cost, with cached tokens at their price. It needs the prices of the task's models, and replaces the default of --tokens.")
     public @Nullable BigDecimal maxCost;
+
+    @Option(names = "--flex", negatable = true, description = "Pay half the price in the flex tier of OpenAI or Gemini, where a call may take 15 minutes.")
+    public @Nullable Boolean flex;
 }

@@ -68,6 +68,7 @@ final class TaskOptions {
         request.model.prompt = prompt.text(patch.stdin, context);
         request.model.tokens = prompt.budget.tokens;
         request.model.maxCost = prompt.budget.maxCost;
+        request.model.flex = prompt.budget.flex;
         request.model.schema = table.readSchema(context);
         request.model.names = names;
         request.model.tools = tools;

@@ -183,7 +183,9 @@ public record SwarmTaskSpec(
         @JsonPropertyDescription("Names from the SwarmCluster's languageModels, the cheapest first. Candidates that take turns use them in this order, and other steps use the last. Default: each agent's own model, and with consensus.inTurn the SwarmCluster's defaultLanguageModels.") //
         @Size(max = Patterns.TASK_MODELS) List<@Size(min = 1, max = Patterns.MODEL_NAME_LENGTH) String> languageModels,
         @JsonPropertyDescription("Whether commands in the sandbox have the network. By default only the set-up on the unchanged inputs has it, and the task stops if its check seems to need it. With false, the task goes on.") //
-        @Nullable Boolean network) {
+        @Nullable Boolean network,
+        @JsonPropertyDescription("Whether calls of language models use the flex tier of OpenAI or Gemini, which costs half as much and may take minutes for each call. A model without that tier is refused. It also applies to the calls of scripts, and to the tasks that this one submits.") //
+        @Nullable Boolean flex) {
 
     public SwarmTaskSpec {
         languageModels = Absent.list(languageModels);
