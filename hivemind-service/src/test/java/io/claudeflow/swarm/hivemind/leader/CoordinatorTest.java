@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.mesh.hivemind.Workflow;
+import java.util.Collections;
 import io.claudeflow.swarm.hivemind.Fixtures;
 import io.claudeflow.swarm.hivemind.ledger.rules.Samples;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
@@ -107,6 +109,28 @@ class CoordinatorTest {
         var late = ask(new HivemindCommand.TailTasks(state().seq(), 10, Duration.ofMillis(100)));
         swarm.run(200);
         assertTrue(assertInstanceOf(HivemindReply.TaskPage.class, late.result()).tasks().isEmpty());
+    }
+
+    @Test
+    void aTailGetsTheProgressOfAWideTaskSeldomAndItsEndAtOnce() {
+        var items = Fixtures.subtask("each", "each", List.of(), null, null, Collections.nCopies(1_000, "i"), 0, false);
+        tell(Fixtures.submitTask("t", TaskOrigin.KUBERNETES, "ns", "t", "", 1,
+                Samples.SPEC.with(new Workflow(List.of(items), true)), ""));
+        swarm.run(2_000);
+        assertEquals(TaskPhase.RUNNING, task("t").phase());
+        var sinceAChange = new HivemindCommand.TailTasks(task("t").seq() - 1, 10, Duration.ofSeconds(5));
+
+        var progress = ask(sinceAChange);
+        assertFalse(progress.isComplete());
+        swarm.run(500);
+        assertEquals(1, assertInstanceOf(HivemindReply.TaskPage.class, progress.result()).tasks().size());
+
+        tell(new HivemindCommand.CancelTask("t", "not needed"));
+        while (!task("t").terminal()) {
+            swarm.run(1);
+        }
+        assertEquals(TaskPhase.CANCELLED,
+                assertInstanceOf(HivemindReply.TaskPage.class, ask(sinceAChange).result()).tasks().getFirst().phase());
     }
 
     @Test
