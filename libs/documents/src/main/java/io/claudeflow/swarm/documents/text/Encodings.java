@@ -25,7 +25,10 @@ import org.apache.tika.metadata.Metadata;
 import org.apache.tika.parser.ParseContext;
 import org.jspecify.annotations.Nullable;
 
-/** Asks Tika for the encoding of a text. Tika weighs a byte order mark, a declared encoding and the bytes themselves. */
+/**
+ * Finds the encoding of a text. Valid UTF-8 that declares nothing else is taken as it is, because Tika takes long to start. For any other text, Tika
+ * weighs a byte order mark, a declared encoding and the bytes themselves.
+ */
 public final class Encodings {
     /** The end of the warning for a text that may be garbled. It is kept with an answer. */
     public static final String UNCERTAIN = ", but fits other encodings too, so special characters may be wrong; save it as UTF-8";
@@ -33,7 +36,10 @@ public final class Encodings {
     private static final int EXAMINED_BYTES = 16 << 20;
     private static final int BLOCK_BYTES = 8 << 10;
     private static final byte ESCAPE = 0x1B;
-    private static final CompositeEncodingDetector DETECTOR = new DefaultEncodingDetector();
+    /** An HTML file declares its encoding within this many bytes. */
+    private static final int DECLARING_BYTES = 64 << 10;
+    private static final Pattern OTHER_DECLARATION = Pattern
+            .compile("(?i)(?:charset|encoding)\\s*+=\\s*+[\"']?+(?!utf-?8)");
     private static final Charset USUAL = Charset.forName("windows-1252");
     /** Fewer bytes outside ASCII are no proof of another encoding than the usual one. */
     private static final int CONVINCING_BYTES = 16;
@@ -41,6 +47,11 @@ public final class Encodings {
     private static final Pattern XML_DECLARATION = Pattern.compile("<\\?xml[^>]*encoding=[\"']([\\w-]+)");
 
     private Encodings() {}
+
+    /** Is created when it is first needed. */
+    private static final class Tika {
+        static final CompositeEncodingDetector DETECTOR = new DefaultEncodingDetector();
+    }
 
     /** The text keeps its byte order mark. */
     public static String decode(byte[] saved) {
@@ -57,7 +68,7 @@ public final class Encodings {
 
     /** For the names in a zip file, which hardly ever have Windows-1252. */
     public static Charset of(byte[] names) {
-        return detect(DETECTOR, names, null);
+        return detect(Tika.DETECTOR, names, null);
     }
 
     /** ASCII says nothing about the encoding, so the examined part begins where the file first has something else. */
@@ -83,9 +94,22 @@ public final class Encodings {
         return true;
     }
 
+    private static boolean isPlainUtf8(byte[] saved) {
+        if (isAscii(saved)) {
+            return true;
+        }
+        var text = new String(saved, StandardCharsets.UTF_8);
+        return text.indexOf('\uFFFD') < 0 && text.indexOf(0) < 0 && text.indexOf(ESCAPE) < 0
+                && (text.indexOf('<') < 0
+                        || !OTHER_DECLARATION.matcher(text).region(0, Math.min(text.length(), DECLARING_BYTES)).find());
+    }
+
     private static Charset of(byte[] saved, @Nullable String declared, Consumer<String> warnings) {
+        if (declared == null && isPlainUtf8(saved)) {
+            return StandardCharsets.UTF_8;
+        }
         var usual = new UsualEncoding(new ArrayList<>());
-        var detectors = new ArrayList<>(DETECTOR.getDetectors());
+        var detectors = new ArrayList<>(Tika.DETECTOR.getDetectors());
         detectors.add(usual);
         // A byte order mark decides alone, so that the other detectors then have no results.
         var chain = new CompositeEncodingDetector(List.of(new BOMDetector(), new CompositeEncodingDetector(detectors)));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.documents.Gaps;
@@ -42,6 +43,13 @@ class EncodingsTest {
         assertEquals(table(value), Encodings.decode(saved));
         assertEquals(table(value),
                 new String(saved, Encodings.of(Files.write(folder.resolve("a.csv"), saved), warnings::add)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"é", "ø", "东", "<b>Ñ</b>", "<?xml encoding=\"utf-8\"?>ü", "😀"})
+    void validUtf8IsReadHoweverShortItIs(String text) {
+        assertEquals(text, Encodings.decode(text.getBytes(StandardCharsets.UTF_8), null, warnings::add));
+        assertEquals(List.of(), warnings);
     }
 
     @ParameterizedTest
