@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.local.api.cel;
 
+import java.util.Objects;
+import java.util.List;
+import java.util.AbstractList;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
@@ -9,7 +12,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,17 +33,28 @@ final class CelValues {
     static Object of(Schema schema, JsonNode node) {
         return switch (node.getNodeType()) {
             case OBJECT -> map(schema, node);
-            case ARRAY -> {
-                var list = new ArrayList<Object>();
-                node.forEach(item -> list.add(of(schema.items(), item)));
-                yield list;
-            }
+            case ARRAY -> list(schema.items(), node);
             case NUMBER -> node.isIntegralNumber() && !schema.type().equals("number")
                     ? (Object) node.longValue()
                     : node.doubleValue();
             case BOOLEAN -> node.booleanValue();
             case STRING -> text(schema, node.textValue());
             default -> NullValue.NULL_VALUE;
+        };
+    }
+
+    /** Converts an item only when it is read, because most rules get a whole spec and read one field of it. */
+    private static List<Object> list(Schema items, JsonNode node) {
+        return new AbstractList<>() {
+            @Override
+            public Object get(int index) {
+                return of(items, node.get(Objects.checkIndex(index, node.size())));
+            }
+
+            @Override
+            public int size() {
+                return node.size();
+            }
         };
     }
 

@@ -107,13 +107,18 @@ public final class RuleCheck {
                 var old = before == null ? null : before.get(field.getKey());
                 node(schema.field(field.getKey()), field.getValue(), old, join(schema, path, field.getKey()));
             }
-        } else if (node instanceof ArrayNode array) {
+        } else if (node instanceof ArrayNode array && mayHaveRules(schema.items())) {
             boolean unchanged = before != null && KubeJson.same(array, before);
             for (int i = 0; i < array.size(); i++) {
                 var item = array.get(i);
                 node(schema.items(), item, unchanged ? item : counterpart(schema, item, before), path + "[" + i + "]");
             }
         }
+    }
+
+    /** A task may list thousands of items, which are strings without rules. */
+    private static boolean mayHaveRules(Schema schema) {
+        return !schema.type().equals("string") || !schema.rules().isEmpty();
     }
 
     private static String join(Schema schema, String path, String field) {
