@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.jobs.input;
 
+import java.util.function.BiPredicate;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.workspace.files.FileVersion;
@@ -28,6 +29,7 @@ final class PackedFiles implements Closeable {
     private final List<FileChannel> channels = new ArrayList<>();
     private final AtomicLong written = new AtomicLong();
     private final long maxBytes;
+    private final BiPredicate<String, FileVersion> compressed;
     private final LongConsumer progress;
 
     /** @param content can be read once */
@@ -38,9 +40,13 @@ final class PackedFiles implements Closeable {
         private static final long serialVersionUID = 1L;
     }
 
-    /** @param progress is told on any thread how many further bytes have been read */
-    PackedFiles(long maxBytes, LongConsumer progress) {
+    /**
+     * @param compressed selects the files that are stored as they are
+     * @param progress is told on any thread how many further bytes have been read
+     */
+    PackedFiles(long maxBytes, BiPredicate<String, FileVersion> compressed, LongConsumer progress) {
         this.maxBytes = maxBytes;
+        this.compressed = compressed;
         this.progress = progress;
     }
 
@@ -85,7 +91,7 @@ final class PackedFiles implements Closeable {
             public void close() {
                 // The archive is read next.
             }
-        }, Deflater.BEST_SPEED, progress);
+        }, Deflater.BEST_SPEED, compressed, progress);
         return new Archive(StoredArchive.UPLOAD + HexFormat.of().formatHex(digest.digest()), channel.size(),
                 Channels.newInputStream(channel.position(0)));
     }

@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.jobs.input;
 
+import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Progress;
@@ -25,14 +28,33 @@ import java.util.stream.Collectors;
 /** Stores files in the shared memory, unless it has them already. */
 public record Uploader(MemoryClient memory, Listener listener) {
     private static final int NAMED = 5;
+    private static final Predicate<String> COMPRESSED = Pattern
+            .compile("(?i)\\.(pdf|jpe?g|png|webp|docx|xlsx|pptx|od[tsp])$")
+            .asPredicate();
+    /** A larger document may be a part by itself, which fits the swarm only if it is compressed. */
+    private static final long MAX_STORED_BYTES = 8 << 20;
 
     /** Returns the name of the upload. Throws a SwarmException. */
     public String upload(SortedMap<String, FileVersion> files) throws InterruptedException {
         return upload(List.of(files)).getFirst();
     }
 
+    /**
+     * The same for the documents of a table, whose parts are cut to fit without compression. PDFs, pictures and office files are stored as they are:
+     * deflating them again would take longer than all the rest of the upload, and save less than a fifth.
+     */
+    public String uploadDocuments(SortedMap<String, FileVersion> files) throws InterruptedException {
+        return upload(List.of(files), (name, file) -> file.size() <= MAX_STORED_BYTES && COMPRESSED.test(name))
+                .getFirst();
+    }
+
     /** Makes an upload of each group, and returns their names. The limits apply to all of them together. Throws a SwarmException. */
     public List<String> upload(List<SortedMap<String, FileVersion>> groups) throws InterruptedException {
+        return upload(groups, (_, _) -> false);
+    }
+
+    private List<String> upload(List<SortedMap<String, FileVersion>> groups,
+            BiPredicate<String, FileVersion> compressed) throws InterruptedException {
         var files = groups.stream().flatMap(group -> group.entrySet().stream()).toList();
         long bytes = files.stream().mapToLong(file -> file.getValue().size()).sum();
         if (bytes > ZipFiles.MAX_UNPACKED_BYTES) {
@@ -40,7 +62,7 @@ public record Uploader(MemoryClient memory, Listener listener) {
                     + ", and a task takes at most " + (ZipFiles.MAX_UNPACKED_BYTES >> 30) + " GiB. " + advice(files));
         }
         var space = memory.fileSpace();
-        try (var packed = new PackedFiles(space.maxUploadBytes(), new Progress(listener, "packed", bytes)::add)) {
+        try (var packed = new PackedFiles(space.maxUploadBytes(), compressed, new Progress(listener, "packed", bytes)::add)) {
             return send(packed.pack(groups));
         } catch (PackedFiles.TooLargeException e) {
             throw tooLarge(files, space);

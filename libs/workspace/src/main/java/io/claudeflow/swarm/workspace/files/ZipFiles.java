@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.workspace.files;
 
+import java.util.zip.CheckedOutputStream;
+import java.util.function.BiPredicate;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -68,12 +70,15 @@ public final class ZipFiles {
 
     /** The same with that level of {@link Deflater}. */
     public static void write(SortedMap<String, FileVersion> files, OutputStream target, int level) throws IOException {
-        write(files, target, level, _ -> {});
+        write(files, target, level, (_, _) -> false, _ -> {});
     }
 
-    /** @param progress is told how many further bytes of the files have been written */
+    /**
+     * @param compressed selects the files that are stored as they are, without a trial
+     * @param progress is told how many further bytes of the files have been written
+     */
     public static void write(SortedMap<String, FileVersion> files, OutputStream target, int level,
-            LongConsumer progress) throws IOException {
+            BiPredicate<String, FileVersion> compressed, LongConsumer progress) throws IOException {
         try (var zip = new ZipArchiveOutputStream(new BufferedOutputStream(target, BUFFER_BYTES))) {
             zip.setLevel(level);
             for (var file : files.entrySet()) {
@@ -86,7 +91,11 @@ public final class ZipFiles {
                     unix.setMode(0755);
                     entry.addExtraField(unix);
                 }
-                if (level != Deflater.NO_COMPRESSION && file.getValue().size() >= MIN_STORED_BYTES) {
+                if (compressed.test(file.getKey(), file.getValue())) {
+                    var checksum = new CRC32();
+                    file.getValue().copyTo(new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
+                    store(entry, checksum);
+                } else if (level != Deflater.NO_COMPRESSION && file.getValue().size() >= MIN_STORED_BYTES) {
                     storeIfIncompressible(file.getValue(), entry);
                 }
                 zip.putArchiveEntry(entry);
@@ -102,7 +111,7 @@ public final class ZipFiles {
         }
     }
 
-    /** Deflating a photo takes many times as long as reading it twice. An entry that is only stored needs its checksum in advance. */
+    /** Deflating a photo takes many times as long as reading it twice. */
     private static void storeIfIncompressible(FileVersion file, ZipArchiveEntry entry) throws IOException {
         var checksum = new CRC32();
         var buffer = new byte[BUFFER_BYTES];
@@ -118,10 +127,15 @@ public final class ZipFiles {
             }
             sample.finish();
             if (deflater.getBytesWritten() > deflater.getBytesRead() * USELESS_RATIO) {
-                entry.setMethod(ZipEntry.STORED);
-                entry.setCrc(checksum.getValue());
+                store(entry, checksum);
             }
         }
+    }
+
+    /** An entry that is only stored needs its checksum in advance. */
+    private static void store(ZipArchiveEntry entry, CRC32 checksum) {
+        entry.setMethod(ZipEntry.STORED);
+        entry.setCrc(checksum.getValue());
     }
 
     /** Reads its index. The content is read from the archive when it is needed, so that has to stay. */

@@ -3,6 +3,7 @@ package io.claudeflow.swarm.workspace.files;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.zip.Deflater;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,20 @@ class ZipFilesTest {
         var archive = folder.resolve("a.zip");
         ZipFiles.write(new TreeMap<>(Map.of("a\\b.txt", FileVersion.of(new byte[1]))), Files.newOutputStream(archive));
         assertEquals(Set.of("a\\b.txt"), ZipFiles.read(archive).keySet());
+    }
+
+    @Test
+    void aFileThatTheCallerCallsCompressedIsStored(@TempDir Path folder) throws IOException {
+        var archive = folder.resolve("a.zip");
+        var content = FileVersion.of(new byte[1_000]);
+        ZipFiles.write(new TreeMap<>(Map.of("a.pdf", content, "b.txt", content)), Files.newOutputStream(archive),
+                Deflater.BEST_SPEED, (name, _) -> name.endsWith(".pdf"), _ -> {});
+
+        try (var stream = new ZipInputStream(Files.newInputStream(archive))) {
+            assertEquals(ZipEntry.STORED, stream.getNextEntry().getMethod());
+            assertArrayEquals(content.bytes(), stream.readAllBytes());
+            assertEquals(ZipEntry.DEFLATED, stream.getNextEntry().getMethod());
+        }
     }
 
     @Test
