@@ -36,7 +36,7 @@ public record TrainingSwarm(Caller caller, DataDirectory data, StartupView view)
             kind: SwarmCluster
             metadata: {name: training}
             spec: {topology: hierarchical, replicas: 2, hiveMind: {replicas: 3}, memory: {replication: 3, persistence: true}, neural: {}, autoscaling: {minAgents: 2},
-              agentTemplate: {llm: {endpoint: "ENDPOINT", model: training}}}
+              agentTemplate: {llm: {endpoint: "ENDPOINT", model: training, prices: {training: {input: 1, output: 4, currency: USD}}}}}
             """;
 
     /**

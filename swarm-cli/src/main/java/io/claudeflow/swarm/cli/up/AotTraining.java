@@ -1,5 +1,8 @@
 package io.claudeflow.swarm.cli.up;
 
+import java.util.stream.Collectors;
+import java.nio.charset.StandardCharsets;
+import io.claudeflow.swarm.client.caller.Scratch;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.ExitCode;
@@ -36,6 +39,21 @@ final class AotTraining {
             Paper  2 x 1.50  3.00
             Total amount  %1$s.00
             """;
+    /** A reader finds its objects without an index. The long comment takes the upload past the sizes at which it is hashed and sent differently. */
+    private static final String PDF = """
+            %%PDF-1.4
+            1 0 obj <</Type /Catalog /Pages 2 0 R>> endobj
+            2 0 obj <</Type /Pages /Kids [3 0 R] /Count 1>> endobj
+            3 0 obj <</Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents 4 0 R
+              /Resources <</Font <</F <</Type /Font /Subtype /Type1 /BaseFont /Helvetica>> >> >> >> endobj
+            4 0 obj <</Length %d>> stream
+            %s
+            endstream endobj
+            %%%s
+            trailer <</Root 1 0 R>>
+            %%%%EOF
+            """;
+    private static final int COMMENT_BYTES = 1 << 20;
     private static final String FIELDS = "--fields=seller,number,date:date,amount:number";
     private static final String REPORT = "report.json";
     /** Stands for the task of the last {@link #REPORT}. */
@@ -50,7 +68,11 @@ final class AotTraining {
             List.of("extract", "invoice.txt", FIELDS, "--output", "table.xlsx", "--report", REPORT),
             List.of("task", "correct", TASK, "--item", "invoice.txt", "seller=Acme Supplies Limited", "--confirm"),
             List.of("extract", "similar.txt", FIELDS, "--report", REPORT), List.of("task", "items", TASK, "-o", "csv"),
-            List.of("scale", "swarmcluster/training", "--replicas=3"));
+            List.of("extract", "invoice.txt", "invoice.pdf", FIELDS, "--output", "table.xlsx"),
+            List.of("extract", "rows.csv", FIELDS, "--output", "table.csv"),
+            List.of("task", "submit", "--input", "invoice.txt", "--input", "similar.txt", "--each", "*.txt", "--isolate",
+                    "--output", "sizes.csv", "--", "wc", "-c"),
+            List.of("usage"), List.of("scale", "swarmcluster/training", "--replicas=3"));
 
     private final CommandContext context;
     private final DataDirectory data;
@@ -99,20 +121,25 @@ final class AotTraining {
      * @param commands runs one command line
      */
     public int use(ToIntBiFunction<CommandContext, String[]> commands) {
-        try {
-            // The data directory may be in a checkout, all of which swarm fix would upload.
-            var project = Files.createTempDirectory("swarm-training");
+        // The data directory may be in a checkout, all of which swarm fix would upload.
+        try (var scratch = Scratch.create("swarm-training")) {
+            var project = scratch.folder();
             Files.writeString(project.resolve("invoice.txt"), INVOICE.formatted(12));
             Files.writeString(project.resolve("similar.txt"), INVOICE.formatted(25));
-            int exit = use(commands, new CommandContext(context.terminal(), context.variables(), project));
-            for (var file : List.of("invoice.txt", "similar.txt", "table.xlsx", REPORT)) {
-                Files.deleteIfExists(project.resolve(file));
-            }
-            Files.delete(project);
-            return exit;
+            Files.writeString(project.resolve("invoice.pdf"), pdf(INVOICE.formatted(13)));
+            Files.writeString(project.resolve("rows.csv"), "id,text\n1,Müller has paid 12.00 for A-12.\n2,Nothing is due.\n",
+                    StandardCharsets.ISO_8859_1);
+            return use(commands, new CommandContext(context.terminal(), context.variables(), project));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static String pdf(String text) {
+        var page = text.lines()
+                .map(line -> "(" + line + ") '")
+                .collect(Collectors.joining(" ", "BT /F 12 Tf 20 TL 50 800 Td ", " ET"));
+        return PDF.formatted(page.length(), page, "-".repeat(COMMENT_BYTES));
     }
 
     private int use(ToIntBiFunction<CommandContext, String[]> commands, CommandContext inProject) throws IOException {
