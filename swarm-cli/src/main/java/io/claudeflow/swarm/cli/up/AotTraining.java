@@ -1,11 +1,9 @@
 package io.claudeflow.swarm.cli.up;
 
-import java.util.stream.Collectors;
-import java.nio.charset.StandardCharsets;
-import io.claudeflow.swarm.client.caller.Scratch;
 import io.claudeflow.swarm.cli.process.CommandContext;
 import io.claudeflow.swarm.cli.terminal.Terminal;
 import io.claudeflow.swarm.client.caller.ExitCode;
+import io.claudeflow.swarm.client.caller.Scratch;
 import io.claudeflow.swarm.client.http.Json;
 import io.claudeflow.swarm.client.selection.DataDirectory;
 import io.claudeflow.swarm.kit.error.ErrorCode;
@@ -15,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.ToIntBiFunction;
+import java.util.stream.Collectors;
 
 /**
  * Runs a complete swarm without output, from which the JVM creates the launcher's AOT caches. One process runs the swarm and another one
@@ -70,7 +70,8 @@ final class AotTraining {
             List.of("extract", "similar.txt", FIELDS, "--report", REPORT), List.of("task", "items", TASK, "-o", "csv"),
             List.of("extract", "invoice.txt", "invoice.pdf", FIELDS, "--output", "table.xlsx"),
             List.of("extract", "rows.csv", FIELDS, "--output", "table.csv"),
-            List.of("task", "submit", "--input", "invoice.txt", "--input", "similar.txt", "--each", "*.txt", "--isolate",
+            List.of("task", "submit", "--input", "invoice.txt", "--input", "similar.txt", "--each", "*.txt",
+                    "--isolate",
                     "--output", "sizes.csv", "--", "wc", "-c"),
             List.of("usage"), List.of("scale", "swarmcluster/training", "--replicas=3"));
 
@@ -127,7 +128,8 @@ final class AotTraining {
             Files.writeString(project.resolve("invoice.txt"), INVOICE.formatted(12));
             Files.writeString(project.resolve("similar.txt"), INVOICE.formatted(25));
             Files.writeString(project.resolve("invoice.pdf"), pdf(INVOICE.formatted(13)));
-            Files.writeString(project.resolve("rows.csv"), "id,text\n1,Müller has paid 12.00 for A-12.\n2,Nothing is due.\n",
+            Files.writeString(project.resolve("rows.csv"),
+                    "id,text\n1,Müller has paid 12.00 for A-12.\n2,Nothing is due.\n",
                     StandardCharsets.ISO_8859_1);
             return use(commands, new CommandContext(context.terminal(), context.variables(), project));
         } catch (IOException e) {

@@ -1,12 +1,12 @@
 package io.claudeflow.swarm.hivemind.leader.tasks;
 
-import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
-import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
+import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand.TailTasks;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

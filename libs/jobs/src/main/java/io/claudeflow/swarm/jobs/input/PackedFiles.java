@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.jobs.input;
 
-import java.util.function.BiPredicate;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.workspace.files.FileVersion;
@@ -21,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 import java.util.zip.Deflater;
 

@@ -1,8 +1,5 @@
 package io.claudeflow.swarm.jobs.input;
 
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
-import java.util.function.BiPredicate;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.caller.Progress;
@@ -23,6 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Stores files in the shared memory, unless it has them already. */
@@ -62,7 +62,8 @@ public record Uploader(MemoryClient memory, Listener listener) {
                     + ", and a task takes at most " + (ZipFiles.MAX_UNPACKED_BYTES >> 30) + " GiB. " + advice(files));
         }
         var space = memory.fileSpace();
-        try (var packed = new PackedFiles(space.maxUploadBytes(), compressed, new Progress(listener, "packed", bytes)::add)) {
+        try (var packed = new PackedFiles(space.maxUploadBytes(), compressed,
+                new Progress(listener, "packed", bytes)::add)) {
             return send(packed.pack(groups));
         } catch (PackedFiles.TooLargeException e) {
             throw tooLarge(files, space);

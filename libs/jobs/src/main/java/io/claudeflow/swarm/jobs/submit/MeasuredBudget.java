@@ -3,6 +3,7 @@ package io.claudeflow.swarm.jobs.submit;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.documents.DocumentLength;
 import io.claudeflow.swarm.documents.TokenEstimate;
+import io.claudeflow.swarm.kit.text.JsonTree;
 import io.claudeflow.swarm.mesh.llm.DefaultBudget;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ final class MeasuredBudget {
      */
     static long of(int candidates, Stream<FileVersion> items, DefaultBudget.Item kind, String prompt,
             @Nullable JsonNode schema) {
-        long question = TokenEstimate.tokens(prompt + (schema == null ? "" : schema));
+        long question = TokenEstimate.tokens(prompt + (schema == null ? "" : JsonTree.text(schema)));
         boolean hasList = schema != null && hasList(schema);
         return DefaultBudget.of(candidates,
                 items.mapToLong(item -> kind.tokens(question, DocumentLength.tokens(item), hasList)).sum());

@@ -26,6 +26,7 @@ import io.claudeflow.swarm.jobs.repository.Spending;
 import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.jobs.table.items.Sample;
 import io.claudeflow.swarm.jobs.table.runs.RunContents;
+import io.claudeflow.swarm.kit.text.JsonTree;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.llm.DefaultBudget;
@@ -139,7 +140,7 @@ public final class Submission {
 
     /** A hash of the prompt and the schema, which together are what each item is asked. */
     public String questionDigest() {
-        return Sha256.hex(text + schema).substring(0, 16);
+        return Sha256.hex(text + (schema == null ? "null" : JsonTree.text(schema))).substring(0, 16);
     }
 
     /** @param swarm null in a dry run */

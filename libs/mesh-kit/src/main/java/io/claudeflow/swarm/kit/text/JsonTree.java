@@ -1,13 +1,20 @@
 package io.claudeflow.swarm.kit.text;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 
-/** Reads JSON trees without Jackson's mapper, which takes long to create. The caller creates the nodes for numbers. */
+/** Reads and writes JSON trees without Jackson's mapper, which takes long to create. The caller creates the nodes for numbers. */
 public final class JsonTree {
+    private static final JsonFactory JSON = new JsonFactory();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private JsonTree() {}
@@ -41,5 +48,44 @@ public final class JsonTree {
             case VALUE_NULL -> NODES.nullNode();
             default -> numbers.of(parser);
         };
+    }
+
+    /** Returns the same text as the node's {@code toString}, which would create a mapper. */
+    public static String text(JsonNode node) {
+        var text = new StringWriter();
+        try (var generator = JSON.createGenerator(text)) {
+            write(node, generator);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
+    }
+
+    public static void write(JsonNode node, JsonGenerator to) throws IOException {
+        switch (node) {
+            case ObjectNode object -> {
+                to.writeStartObject();
+                for (var field : object.properties()) {
+                    to.writeFieldName(field.getKey());
+                    write(field.getValue(), to);
+                }
+                to.writeEndObject();
+            }
+            case ArrayNode array -> {
+                to.writeStartArray();
+                for (var item : array) {
+                    write(item, to);
+                }
+                to.writeEndArray();
+            }
+            default -> {
+                switch (node.getNodeType()) {
+                    case STRING -> to.writeString(node.textValue());
+                    case BOOLEAN -> to.writeBoolean(node.booleanValue());
+                    case NUMBER -> to.writeNumber(node.asText());
+                    default -> to.writeNull();
+                }
+            }
+        }
     }
 }

@@ -1,14 +1,11 @@
 package io.claudeflow.swarm.client.http;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.kit.text.JsonTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,38 +43,10 @@ public final class Json {
     public static byte[] bytes(JsonNode node) {
         var bytes = new ByteArrayOutputStream();
         try (var generator = JSON.createGenerator(bytes)) {
-            write(node, generator);
+            JsonTree.write(node, generator);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
-    }
-
-    private static void write(JsonNode node, JsonGenerator to) throws IOException {
-        switch (node) {
-            case ObjectNode object -> {
-                to.writeStartObject();
-                for (var field : object.properties()) {
-                    to.writeFieldName(field.getKey());
-                    write(field.getValue(), to);
-                }
-                to.writeEndObject();
-            }
-            case ArrayNode array -> {
-                to.writeStartArray();
-                for (var item : array) {
-                    write(item, to);
-                }
-                to.writeEndArray();
-            }
-            default -> {
-                switch (node.getNodeType()) {
-                    case STRING -> to.writeString(node.textValue());
-                    case BOOLEAN -> to.writeBoolean(node.booleanValue());
-                    case NUMBER -> to.writeNumber(node.asText());
-                    default -> to.writeNull();
-                }
-            }
-        }
     }
 }

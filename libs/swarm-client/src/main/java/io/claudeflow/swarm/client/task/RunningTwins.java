@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.client.caller.Listener;
 import io.claudeflow.swarm.client.kube.KubeApi;
 import io.claudeflow.swarm.client.kube.KubeObject;
+import io.claudeflow.swarm.kit.text.JsonTree;
 import io.claudeflow.swarm.kit.text.Sha256;
 import java.util.List;
 import java.util.Map;
@@ -55,12 +56,12 @@ public final class RunningTwins {
             // It only repeats the budget.
             consensus.remove("growingBudget");
         }
-        var released = Sha256.hex(work.toString());
+        var released = Sha256.hex(JsonTree.text(work));
         // Only a terminal sets this field, and a script has to go on with a job that has begun there.
         if (work.path("consensus") instanceof ObjectNode consensus) {
             consensus.remove("stopIfMissing");
         }
-        var digest = Sha256.hex(work.toString());
+        var digest = Sha256.hex(JsonTree.text(work));
         task.withObject("/metadata/labels").put(key, label);
         annotations.put(SPEC_ANNOTATION, digest);
         var running = api.list(TaskPaths.all(namespace) + KubeApi.query(Map.of("labelSelector", key + "=" + label)))

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.tables.table;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.claudeflow.swarm.kit.text.JsonTree;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -128,7 +129,7 @@ public record InputTable(Map<String, String> columns, List<String> rows, boolean
         }
         var object = JsonNodeFactory.instance.objectNode();
         fields.forEach(field -> object.put(field, row.cell(object.size())));
-        return object.toString();
+        return JsonTree.text(object);
     }
 
     /**

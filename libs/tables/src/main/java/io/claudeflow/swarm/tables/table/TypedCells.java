@@ -2,6 +2,7 @@ package io.claudeflow.swarm.tables.table;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.claudeflow.swarm.documents.sheet.CellValue;
+import io.claudeflow.swarm.kit.text.JsonTree;
 import io.claudeflow.swarm.tables.table.JsonCells.Cell;
 import io.claudeflow.swarm.tables.table.JsonCells.Type;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ public final class TypedCells {
                 object.put(fields.get(column), truth.value());
             }
         }
-        return object.toString();
+        return JsonTree.text(object);
     }
 
     /**

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,14 +21,17 @@ import org.jspecify.annotations.Nullable;
  * so their form must not change.
  */
 public final class ModelElements {
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
     /** A number that ends with more zeros keeps its exponent. */
     private static final int MAX_ZEROS = 20;
 
     private final JsonNode run;
     private final Map<String, String> namesByPointer = new HashMap<>();
     private @Nullable JsonNode answer;
+
+    /** Creating a mapper takes long, and a table without lists needs none. */
+    private static final class Mapper {
+        static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+    }
 
     /** @param run has the answer of the model in {@code modelResult} if its {@code result} was corrected */
     public ModelElements(JsonNode run) {
@@ -71,7 +75,7 @@ public final class ModelElements {
     private JsonNode answer() {
         if (answer == null) {
             try {
-                answer = JSON.readTree(run.path("modelResult").asText(run.path("result").asText("")));
+                answer = Mapper.JSON.readTree(run.path("modelResult").asText(run.path("result").asText("")));
             } catch (JsonProcessingException notJson) {
                 answer = MissingNode.getInstance();
             }
@@ -90,6 +94,6 @@ public final class ModelElements {
         var fields = new TreeMap<String, JsonNode>();
         value.forEachEntry((name, field) -> fields.put(name, canonical(field)));
         fields.values().removeIf(field -> field.isNull() || field.isArray() || field.isObject() && field.isEmpty());
-        return JSON.createObjectNode().setAll(fields);
+        return JsonNodeFactory.instance.objectNode().setAll(fields);
     }
 }
