@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a conversation. An entry is durable when {@link #add} returns. */
+/** The entries of a conversation. An entry is durable when {@link #add} returns, unless the store postpones a prompt or a final answer. */
 public final class Conversation {
     /** Beyond this many bytes, the entries of the checkpoint move to the shared memory, so that the ledger's writes stay small. */
-    private static final int INLINE_BYTES = 8 << 10;
+    public static final int INLINE_BYTES = 8 << 10;
     static final String DROPPED = "[This output was dropped to make room.]";
 
     private final ConversationStore store;
@@ -155,18 +155,33 @@ public final class Conversation {
 
     /** Throws NoAnswerException if the conversation is too long to be stored. */
     void add(Entry entry) {
-        store.checkpoint(append(entry));
+        var json = extend(entry);
+        boolean leadsToNoEffect = entry instanceof Entry.Prompt
+                || entry instanceof Entry.Reply reply && reply.calls().isEmpty();
+        if (!leadsToNoEffect || folder != null || HeadAndTail.length(json) > CheckpointData.MAX_BYTES
+                || !store.postpone(json, inline.stream().anyMatch(one -> !(one instanceof Entry.Prompt)))) {
+            store.checkpoint(shortened(json));
+        }
     }
 
     /** Returns the next checkpoint. */
     private String append(Entry entry) {
+        return shortened(extend(entry));
+    }
+
+    private String extend(Entry entry) {
         remember(entry);
         if (entry instanceof Entry.Part part && part.listing() == null) {
             // The prompt that was refused would only take room in the checkpoint.
             inline.removeIf(other -> !(other instanceof Entry.Part));
         }
         inline.add(entry);
-        var json = json();
+        return json();
+    }
+
+    /** Moves the entries to the shared memory if they are long, and returns what is left for the checkpoint. */
+    private String shortened(String whole) {
+        var json = whole;
         if (HeadAndTail.length(json) > INLINE_BYTES && store.keep(Sha256.hex(json), json)) {
             earlier = Sha256.hex(json);
             inline.clear();

@@ -77,7 +77,11 @@ public final class ConversationLoop {
      */
     public End run(Consumer<Entry> added) {
         // An invalid schema is found before any token is spent.
-        var _ = misfit("{}");
+        try {
+            Optional.ofNullable(work.answer()).ifPresent(schemas::requireValid);
+        } catch (IllegalArgumentException e) {
+            throw invalidSchema(e);
+        }
         var end = Optional.<End>empty();
         while (end.isEmpty()) {
             int known = conversation.entries().size();
@@ -349,8 +353,12 @@ public final class ConversationLoop {
                             .map(value -> schemas.problem(schema, value))
                             .orElse(Optional.of("it is not JSON"));
         } catch (IllegalArgumentException e) {
-            throw new NoAnswerException("answer: is not a valid JSON Schema: " + e.getMessage());
+            throw invalidSchema(e);
         }
+    }
+
+    private static NoAnswerException invalidSchema(IllegalArgumentException cause) {
+        return new NoAnswerException("answer: is not a valid JSON Schema: " + cause.getMessage());
     }
 
     /** Counts those since the user's last message, the last check or the reminder of the patch. */

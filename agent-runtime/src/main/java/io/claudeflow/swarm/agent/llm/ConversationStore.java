@@ -27,4 +27,13 @@ public interface ConversationStore {
     boolean keep(String name, String json);
 
     String read(String name);
+
+    /**
+     * Takes a checkpoint that is needed only if the step does not end soon. False: the store postpones nothing, and the caller has to store it.
+     *
+     * @param paid whether it has an answer that is not stored yet
+     */
+    default boolean postpone(String json, boolean paid) {
+        return false;
+    }
 }

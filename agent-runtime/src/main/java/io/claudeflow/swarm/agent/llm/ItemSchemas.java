@@ -8,21 +8,39 @@ import java.util.regex.Pattern;
 
 /**
  * Validates the answer of an item. A single value that breaks a rule does not fail the item, because its other values are paid for, and a person can
- * correct a cell. The answer has to have the structure of the schema.
+ * correct a cell. The answer has to have the structure of the schema. Each attempt has its own, on one thread.
  */
-public record ItemSchemas(Schemas strict) implements Schemas {
+public final class ItemSchemas implements Schemas {
     private static final Set<String> LIMITS_OF_COLLECTIONS = Set.of("minItems", "maxItems", "uniqueItems",
             "minProperties", "maxProperties");
     private static final Pattern IN_A_LIST = Pattern.compile("/\\d+(/|$)");
 
+    private final Schemas strict;
+    /** The last schema and a value that fits it. One answer is checked several times on its way to the result. */
+    private List<JsonNode> fitting = List.of();
+
+    public ItemSchemas(Schemas strict) {
+        this.strict = strict;
+    }
+
+    @Override
+    public void requireValid(JsonNode schema) {
+        strict.requireValid(schema);
+    }
+
     @Override
     public Optional<String> problem(JsonNode schema, JsonNode value) {
-        return strict.problem(schema, value);
+        return violations(schema, value).isEmpty() ? Optional.empty() : strict.problem(schema, value);
     }
 
     @Override
     public List<Violation> violations(JsonNode schema, JsonNode value) {
-        return strict.violations(schema, value);
+        if (fitting.equals(List.of(schema, value))) {
+            return List.of();
+        }
+        var violations = strict.violations(schema, value);
+        fitting = violations.isEmpty() ? List.of(schema.deepCopy(), value.deepCopy()) : fitting;
+        return violations;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,11 @@ public interface Schemas {
      * @param needsStructure whether the rule asks for an object or an array in the value's place
      */
     record Violation(String pointer, String keyword, String message, boolean needsStructure) {}
+
+    /** Only throws if the schema is invalid. */
+    default void requireValid(JsonNode schema) {
+        var _ = problem(schema, JsonNodeFactory.instance.objectNode());
+    }
 
     /** What is wrong with a value, in words for a model; empty if it fits. */
     Optional<String> problem(JsonNode schema, JsonNode value);

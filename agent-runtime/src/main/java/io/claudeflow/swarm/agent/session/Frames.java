@@ -101,6 +101,12 @@ final class Frames {
                 .build();
     }
 
+    static AgentFrame returnItem(Step step, long ticket, boolean draining) {
+        return AgentFrame.newBuilder()
+                .setReject(Reject.newBuilder().setStep(step).setTicket(ticket).setDraining(draining))
+                .build();
+    }
+
     static AgentFrame earlyResult(Step step, InlineResult result, Output output) {
         return AgentFrame.newBuilder()
                 .setEarlyResult(StepResult.newBuilder()

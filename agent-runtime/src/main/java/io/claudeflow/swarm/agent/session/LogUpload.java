@@ -34,7 +34,7 @@ final class LogUpload {
 
     /** @param store null: the swarm has no shared memory */
     LogUpload(Context context, StepKey attempt, String agent, Assign assign, @Nullable LogStore store) {
-        this.onlyOnFailure = LateRows.include(assign);
+        this.onlyOnFailure = assign.getQuiet() || LateRows.include(assign);
         this.context = context;
         this.attempt = attempt;
         this.buffer = new LogBuffer(agent, assign.getLabel());

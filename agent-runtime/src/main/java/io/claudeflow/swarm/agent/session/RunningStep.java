@@ -71,6 +71,7 @@ final class RunningStep implements ScriptCalls {
     private final String token;
     private final StepRun run;
     private final Future<StepOutcome> outcome;
+    private final Promise<Void> acknowledgement = Promise.promise();
     private Duration lastWords = Duration.ZERO;
     private boolean handedBack;
     private volatile boolean hurried;
@@ -84,10 +85,9 @@ final class RunningStep implements ScriptCalls {
         var step = assign.getStep();
         var key = new StepKey(step.getTaskUid(), step.getPath(), step.getAttempt());
         this.activity = LastActivity.of(Frames.duration(assign.getHeartbeatTimeoutMillis()));
-        this.reports = new StepReports(context, step,
+        this.reports = new StepReports(context,
                 new StepLog(context, assign.getLabel(), assign.getName(), step.getAttempt()),
-                new LogUpload(context, key, agent, assign, tools.logs()),
-                assign.getLastPercent(), out);
+                new LogUpload(context, key, agent, assign, tools.logs()), assign, out);
         this.output = reports.output();
         this.checkpoints = new StepCheckpoints(context, assign, folders(tools, assign), out, output, counts);
         this.requests = new StepRequests(context, step, out, counts, StepRequests.CHANGE_DEADLINE);
@@ -105,7 +105,8 @@ final class RunningStep implements ScriptCalls {
                 || !assign.getAgentFields().isEmpty()
                         ? files(context, key)
                         : null;
-        var llm = assign.hasLlm() ? new LlmStep(assign.getLlm(), this, checkpoints::take) : null;
+        var quiet = assign.getQuiet() ? new LlmStep.Quiet(checkpoints::offer, acknowledgement.future()) : null;
+        var llm = assign.hasLlm() ? new LlmStep(assign.getLlm(), this, checkpoints::take, quiet) : null;
         this.run = new StepStart(context, tools, assign, requests, gateway, files).run(
                 borrowed -> Frames.request(assign, agent, trace, activity, scriptApi,
                         new StepInputs(checkpoints::restore, earlier, files, borrowed, assign.getSandboxed()), llm),
@@ -138,6 +139,16 @@ final class RunningStep implements ScriptCalls {
 
     Future<StepOutcome> outcome() {
         return outcome;
+    }
+
+    /** Reports its start. */
+    void accept() {
+        reports.start();
+    }
+
+    /** To be completed when the hive-mind has acknowledged its result. */
+    Promise<Void> acknowledgement() {
+        return acknowledgement;
     }
 
     /** The report of its end. */
@@ -173,6 +184,11 @@ final class RunningStep implements ScriptCalls {
     /** Whether the agent's drain has ended the wait for the shared memory. Another agent then produces the result again. */
     private boolean interrupted(InlineResult result) {
         return handedBack && !result.flaw().isEmpty() && !result.flaw().equals(ResultFlaws.NO_MEMORY);
+    }
+
+    /** Whether it counts among the agent's maxConcurrentTasks. */
+    boolean takesSlot() {
+        return !assign.getConversationSlot();
     }
 
     boolean fenceKills() {

@@ -92,6 +92,11 @@ final class StepCheckpoints {
         }).onComplete(_ -> asked--);
     }
 
+    /** Sends a checkpoint without files, for which nobody waits. */
+    void offer(CheckpointData data) {
+        var _ = say(data);
+    }
+
     private void periodic() {
         if (!busy) {
             busy = true;

@@ -6,10 +6,12 @@ import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.result.InlineResult;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
+import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.Output;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,9 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepReports implements StepListener {
     static final long SAMPLE = 200;
+    /** A quiet step that ends sooner is reported only with its result. */
+    private static final long QUIET_START_MILLIS = 1_000;
 
     private final Context context;
     private final Step step;
+    private final boolean quiet;
+    /** The lines of a quiet step, which reach the pod's log only if it does not succeed. Guarded by this. */
+    private final List<String> withheld = new ArrayList<>();
     private final StepLog log;
     private final LogUpload upload;
     private final RunOutput output = new RunOutput(sentence -> lines(List.of(StepLog.said(sentence))), this::waiting);
@@ -37,18 +44,28 @@ final class StepReports implements StepListener {
     private String waiting = "";
     private volatile boolean ended;
     private long number;
+    private long startTimer = -1;
 
     private record Report(int percent, String message, boolean waiting) {}
 
-    /** @param percent the last progress of an earlier attempt, else 0 */
-    StepReports(Context context, Step step, StepLog log, LogUpload upload, int percent, Consumer<AgentFrame> out) {
+    StepReports(Context context, StepLog log, LogUpload upload, Assign assign, Consumer<AgentFrame> out) {
         this.context = context;
-        this.step = step;
+        this.step = assign.getStep();
+        this.quiet = assign.getQuiet();
         this.log = log;
         this.upload = upload;
         this.out = out;
-        this.percent = percent;
+        this.percent = assign.getLastPercent();
         own = new Report(percent > 0 ? percent : -1, "", false);
+    }
+
+    /** Reports that the step has begun. Call on the context. */
+    void start() {
+        if (quiet) {
+            startTimer = context.owner().setTimer(QUIET_START_MILLIS, _ -> out.accept(Frames.accept(step)));
+        } else {
+            out.accept(Frames.accept(step));
+        }
     }
 
     /** The last reported progress, of this attempt or an earlier one. Any thread. */
@@ -59,7 +76,11 @@ final class StepReports implements StepListener {
     /** Both logs get the lines in the same order, so that a reader can go on in one where it has stopped in the other. */
     @Override
     public synchronized void lines(List<String> lines) {
-        log.lines(lines);
+        if (quiet) {
+            withheld.addAll(lines);
+        } else {
+            log.lines(lines);
+        }
         upload.add(lines);
     }
 
@@ -74,8 +95,12 @@ final class StepReports implements StepListener {
     }
 
     /** Stores the log before the result is reported, so that whoever sees the result can read it. */
-    Future<StepOutcome> logged(StepOutcome outcome) {
-        return upload.finish(outcome.end() != StepOutcome.End.SUCCEEDED, output).map(outcome);
+    synchronized Future<StepOutcome> logged(StepOutcome outcome) {
+        boolean failed = outcome.end() != StepOutcome.End.SUCCEEDED;
+        if (failed) {
+            log.lines(withheld);
+        }
+        return upload.finish(failed, output).map(outcome);
     }
 
     @Override
@@ -130,6 +155,7 @@ final class StepReports implements StepListener {
     /** Sends the last progress report, because the step has ended. Call on the context. */
     void end() {
         ended = true;
+        context.owner().cancelTimer(startTimer);
         sendLatest();
         log.end();
     }

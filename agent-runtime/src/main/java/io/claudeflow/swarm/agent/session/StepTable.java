@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,6 +118,17 @@ final class StepTable<R> {
         if (unacknowledged.remove(step) != null && handedBack.find(step).isEmpty()) {
             done.put(step, true);
         }
+    }
+
+    /** Whether the attempt has begun here, or was refused. */
+    boolean knows(Step step) {
+        return running.containsKey(step) || unacknowledged.containsKey(step) || done(step)
+                || begun.find(step).isPresent() || refused.find(step).isPresent();
+    }
+
+    /** How many running steps pass the test. */
+    int count(Predicate<R> test) {
+        return (int) running.values().stream().filter(test).count();
     }
 
     Optional<R> running(Step step) {

@@ -15,14 +15,17 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Runs the steps that the hive-mind assigns, and reports their outcomes. A result or a hand-back is sent to every leader that accepts the
@@ -37,11 +40,16 @@ final class Steps {
     private final SessionCounts counts;
     private final Consumer<AgentFrame> out;
     private final StepTable<RunningStep> table = new StepTable<>();
+    private final WaitingItems ahead = new WaitingItems(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+            this::giveBack);
+    private final Map<Step, Promise<Void>> acknowledgements = new HashMap<>();
     private final Messages messages;
     private final KeptResults kept = new KeptResults();
     private final List<Waiter> waiters = new ArrayList<>();
     private Future<?> lastRun = Future.succeededFuture();
     private volatile List<Step> runningSteps = List.of();
+    private String agent = "";
+    private boolean watchesItems;
     private boolean taken;
     private boolean draining;
 
@@ -56,7 +64,7 @@ final class Steps {
         this.tools = tools;
         this.once = once;
         this.counts = counts;
-        this.out = out;
+        this.out = new HeldReports(context.owner(), ahead::size, out);
         messages = new Messages(context, out, counts);
     }
 
@@ -64,7 +72,43 @@ final class Steps {
         return messages;
     }
 
-    void assign(Assign assign, String agent, int most) {
+    void assign(Assign assign, String name, int most) {
+        agent = name;
+        if (assign.hasAhead() && !table.knows(assign.getStep())) {
+            ahead.add(assign);
+            beginItems();
+        } else {
+            ahead.drop(assign.getStep());
+            decide(assign, most);
+        }
+    }
+
+    /** Begins the waiting items for which a slot is free. */
+    private void beginItems() {
+        if (draining) {
+            ahead.giveAllBack();
+        }
+        while (ahead.size() > 0) {
+            var next = ahead.next(table.count(RunningStep::takesSlot));
+            if (next.isEmpty()) {
+                break;
+            }
+            decide(next.get(), Integer.MAX_VALUE);
+        }
+        if (ahead.size() > 0 && !watchesItems) {
+            watchesItems = true;
+            context.owner().setTimer(WaitingItems.MAX_WAIT_MILLIS / 5, _ -> {
+                watchesItems = false;
+                beginItems();
+            });
+        }
+    }
+
+    private void giveBack(Step step, long ticket) {
+        out.accept(Frames.returnItem(step, ticket, draining));
+    }
+
+    private void decide(Assign assign, int most) {
         var step = assign.getStep();
         switch (table.assign(step, most, draining)) {
             case StepTable.Decision.Runs() -> out.accept(Frames.accept(step));
@@ -78,7 +122,7 @@ final class Steps {
                 }
                 taken = true;
                 replaced.forEach(older -> discard(older, "a newer attempt replaces it"));
-                start(assign, agent);
+                start(assign);
             }
         }
     }
@@ -92,7 +136,7 @@ final class Steps {
         out.accept(Frames.reject(assign.getStep(), reason, draining));
     }
 
-    private void start(Assign assign, String agent) {
+    private void start(Assign assign) {
         var step = assign.getStep();
         var executor = tools.executor(assign.getExecutor());
         var span = tools.tracer()
@@ -108,8 +152,13 @@ final class Steps {
             notStarted(step, "checkpoint: " + e.getMessage());
             return;
         }
-        out.accept(Frames.accept(step));
-        LOG.atInfo().addKeyValue("task", assign.getName()).addKeyValue("attempt", step.getAttempt()).log("step starts");
+        running.accept();
+        // Thousands of items would push everything else out of the pod's log.
+        var level = assign.getQuiet() || assign.hasAhead() ? Level.DEBUG : Level.INFO;
+        LOG.atLevel(level)
+                .addKeyValue("task", assign.getName())
+                .addKeyValue("attempt", step.getAttempt())
+                .log("step starts");
         table.started(step, running);
         lastRun = running.outcome();
         changed();
@@ -118,7 +167,7 @@ final class Steps {
             var outcome = ended.succeeded()
                     ? ended.result()
                     : StepOutcome.notStarted("a defect of the agent ended the step: " + ended.cause());
-            LOG.atInfo()
+            LOG.atLevel(outcome.end() == StepOutcome.End.SUCCEEDED ? level : Level.INFO)
                     .addKeyValue("task", assign.getName())
                     .addKeyValue("attempt", step.getAttempt())
                     .addKeyValue("outcome", outcome.end())
@@ -129,6 +178,7 @@ final class Steps {
             if (isRunning(step, running)) {
                 ended(step, running, outcome);
             }
+            beginItems();
         });
     }
 
@@ -150,6 +200,7 @@ final class Steps {
      */
     private void ended(Step step, RunningStep running, StepOutcome outcome) {
         if (!running.isHandBack(outcome)) {
+            acknowledgements.put(step, running.acknowledgement());
             end(step, Stream.concat(running.end().stream(), Stream.of(running.result(outcome))));
             return;
         }
@@ -186,7 +237,7 @@ final class Steps {
             running.get().cancel(cancel.getReason(), Duration.ofMillis(cancel.getGraceMillis()));
         } else if (!words.isEmpty()) {
             words.forEach(out);
-        } else if (!table.done(step)) {
+        } else if (!table.done(step) && !ahead.giveBack(step)) {
             // The assignment never arrived; the cancellation still needs an answer.
             taken = true;
             end(step, Stream.of(Frames.result(Frames.withoutRun(step, Outcome.CANCELLED, cancel.getReason()))));
@@ -203,6 +254,8 @@ final class Steps {
     }
 
     void acknowledged(ResultAck ack) {
+        ahead.drop(ack.getStep());
+        Optional.ofNullable(acknowledgements.remove(ack.getStep())).ifPresent(Promise::tryComplete);
         if (ack.getVerdict() == ResultAck.Verdict.FENCED && table.running(ack.getStep()).isPresent()) {
             discard(ack.getStep(), "another attempt took its place");
         }
@@ -248,6 +301,7 @@ final class Steps {
     /** Rejects new steps from now on. */
     void drain() {
         draining = true;
+        ahead.giveAllBack();
     }
 
     /** Stops running steps and hands them back; steps that end by themselves in the meantime are reported normally. */
@@ -256,6 +310,7 @@ final class Steps {
     }
 
     void killAll(String reason) {
+        drain();
         table.running().values().forEach(running -> running.kill(reason));
     }
 

@@ -109,12 +109,13 @@ final class AgentRecords {
                 .setPodUid(assignment.podUid())
                 .setSession(assignment.session())
                 .setModel(assignment.model())
+                .setTicket(assignment.ticket())
                 .build();
     }
 
     static Assignment read(AssignmentRecord assignment) {
         return new Assignment(assignment.getAgentUid(), assignment.getAgentName(), assignment.getPodUid(),
-                assignment.getSession(), assignment.getModel());
+                assignment.getSession(), assignment.getModel(), assignment.getTicket());
     }
 
     static StepRecordKey write(StepKey key) {

@@ -20,6 +20,7 @@ import io.claudeflow.swarm.hivemind.codec.v1.RemoveRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.ReportRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.RerunRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.RestartRecord;
+import io.claudeflow.swarm.hivemind.codec.v1.ReturnItemRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.SettleRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.SubmitRecord;
 import io.claudeflow.swarm.hivemind.codec.v1.SweepRecord;
@@ -77,6 +78,11 @@ final class CommandRecords {
             case LedgerCommand.StepFinished finished -> record.setFinished(finished(finished));
             case LedgerCommand.RejectStep(var step, var agent, var reason) ->
                 record.setRejected(report(step, agent, reason));
+            case LedgerCommand.ReturnItem(var step, var agent, var ticket) -> record.setReturnItem(
+                    ReturnItemRecord.newBuilder()
+                            .setStep(AgentRecords.write(step))
+                            .setAgentUid(agent)
+                            .setTicket(ticket));
             case LedgerCommand.HandBackStep(var step, var agent, var checkpoint) -> {
                 var back = HandBackRecord.newBuilder().setStep(AgentRecords.write(step)).setAgentUid(agent);
                 if (checkpoint != null) {
@@ -183,6 +189,8 @@ final class CommandRecords {
             case FINISHED -> finished(record.getFinished());
             case REJECTED -> new LedgerCommand.RejectStep(AgentRecords.read(record.getRejected().getStep()),
                     record.getRejected().getAgentUid(), record.getRejected().getText());
+            case RETURN_ITEM -> new LedgerCommand.ReturnItem(AgentRecords.read(record.getReturnItem().getStep()),
+                    record.getReturnItem().getAgentUid(), record.getReturnItem().getTicket());
             case HAND_BACK -> new LedgerCommand.HandBackStep(AgentRecords.read(record.getHandBack().getStep()),
                     record.getHandBack().getAgentUid(), record.getHandBack().hasCheckpoint()
                             ? Blob.of(record.getHandBack().getCheckpoint().toByteArray())

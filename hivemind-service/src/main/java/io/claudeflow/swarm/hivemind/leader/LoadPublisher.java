@@ -12,9 +12,11 @@ import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the tasks and steps that wait and run, and publishes a sample of them every second. */
@@ -24,6 +26,8 @@ final class LoadPublisher {
     private final Dispatcher dispatch;
     private final CandidateAnswers candidates;
     private final LoadMeter<StepKey> meter;
+    /** By the UID of their agent, the items that it got ahead, and for which no slot has become free yet. */
+    private final Map<String, SequencedSet<StepKey>> ahead = new HashMap<>();
     private long second;
     private int pending;
     /** Those of the pending tasks that are conversations without a shell. */
@@ -48,6 +52,11 @@ final class LoadPublisher {
         if (before != null) {
             for (var was : before.stepsUnlike(after)) {
                 var step = after == null ? null : after.step(was.path());
+                var holder = was.holder();
+                if (holder != null && (step == null || !step.phase().held())
+                        && !before.spec().onlyConverses(was.path())) {
+                    leftAgent(holder.agentUid(), before.key(was), now);
+                }
                 if (after == null || step == null || !counts(after, step) || !after.key(step).equals(before.key(was))
                         || after.changedSince(before) && !after.begun()) {
                     meter.close(before.key(was), step != null && step.exitCode() != null && step.exitCode() != 0, now);
@@ -61,9 +70,24 @@ final class LoadPublisher {
                     var demand = new LoadMeter.Demand(1.0 / slots(type, after.spec().onlyConverses(step.path())),
                             after.spec().prompts(step.path()));
                     meter.open(after.key(step), after.about().name(), type, demand,
-                            step.phase().held(), now);
+                            step.phase().held() && !step.waitsAtAgent(), now);
+                    if (step.waitsAtAgent()) {
+                        ahead.computeIfAbsent(Objects.requireNonNull(step.holder()).agentUid(),
+                                _ -> new LinkedHashSet<>()).add(after.key(step));
+                    }
                 }
             }
+        }
+    }
+
+    /** The ledger does not record the start of a quick item, so the next item counts as running from the end of the step before it. */
+    private void leftAgent(String agentUid, StepKey step, double now) {
+        var items = ahead.get(agentUid);
+        if (items != null && !items.remove(step)) {
+            meter.open(items.removeFirst(), "", true, now);
+        }
+        if (items != null && items.isEmpty()) {
+            ahead.remove(agentUid);
         }
     }
 

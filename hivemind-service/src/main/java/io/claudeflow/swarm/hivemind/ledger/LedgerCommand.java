@@ -135,6 +135,9 @@ public sealed interface LedgerCommand {
     /** The agent does not take the step now. Costs no retry. */
     record RejectStep(StepKey step, String agentUid, String reason) implements LedgerCommand {}
 
+    /** The agent has not begun an item that it got ahead with this ticket, and never will. The item keeps the number of its attempt. */
+    record ReturnItem(StepKey step, String agentUid, long ticket) implements LedgerCommand {}
+
     /** The agent has stopped the step and returns it. Costs no retry. Result: Verdict. */
     record HandBackStep(StepKey step, String agentUid, @Nullable Blob checkpoint) implements LedgerCommand {}
 

@@ -18,7 +18,7 @@ public record LedgerEntry(int featureLevel, long epoch, long time, long wallMill
      * The level that this release writes, and the highest one that it reads. Raise it only if an older release would misread what this one
      * stores, so that the older release refuses the data.
      */
-    public static final int FEATURE_LEVEL = 12;
+    public static final int FEATURE_LEVEL = 13;
 
     public LedgerEntry {
         commands = List.copyOf(commands);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -242,6 +243,31 @@ public final class Scheduler {
             pass(submitter);
         }
         return placed;
+    }
+
+    /**
+     * Gives a busy agent the step that it would get next, if that step passes the test. Call it after {@link #place}, so that free agents come first.
+     *
+     * @param extra how many steps the agent may have beyond its places
+     * @return null: nothing was placed
+     */
+    public @Nullable Placement placeAhead(String agentUid, int extra, Predicate<StepKey> suitable) {
+        var worker = workers.of(agentUid);
+        var queue = worker == null ? null : worker.nextQueue();
+        if (worker == null || queue == null || worker.free() || worker.used >= worker.places + extra
+                || deferred.size() > 0) {
+            return null;
+        }
+        var turn = queue.turns.first();
+        var step = turn.waiting.first().step();
+        if (!suitable.test(step)) {
+            return null;
+        }
+        remove(step.taskUid(), step.path());
+        var placement = new Placement(step, worker.assignment, false);
+        occupy(placement.slot());
+        pass(turn.submitter);
+        return placement;
     }
 
     /** Limits the conversations without a shell of all agents together, because more of them would only wait for the model. */

@@ -5,6 +5,8 @@ import io.claudeflow.swarm.hivemind.ledger.swarm.Agent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A connected agent and its load. Remove it from its groups before you change what its order depends on. */
 final class Worker {
@@ -39,6 +41,16 @@ final class Worker {
 
     boolean free() {
         return used < places;
+    }
+
+    /** Of the queues that it may serve, the one whose turn is first; null: no step waits for it. */
+    @Nullable
+    StepQueue nextQueue() {
+        return groups.stream()
+                .map(member -> member.freeAgents().group.first)
+                .filter(Objects::nonNull)
+                .min(StepQueue.ORDER)
+                .orElse(null);
     }
 
     /** Least load first; compares products to avoid a division. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The connected agents with their loads, grouped by the queues that they may serve. An agent with slots for conversations is two workers. */
 final class Workers {
@@ -178,6 +179,12 @@ final class Workers {
     Scheduler.Load load(String team) {
         var known = teams.get(team);
         return known == null ? new Scheduler.Load(0, 0) : new Scheduler.Load(known.used(), known.places());
+    }
+
+    /** The agent's worker for scripts; null: the agent has not joined. */
+    @Nullable
+    Worker of(String agentUid) {
+        return byUid.get(agentUid);
     }
 
     Map<String, Worker> byName() {

@@ -179,6 +179,26 @@ class GoldenTest {
         assertEquals(4, Objects.requireNonNull(read.tasks().getFirst().root().output()).pieces().size());
     }
 
+    private static final LedgerEntry AHEAD_ENTRY = new LedgerEntry(13, 1, 1, 1, 1, List.of(
+            new LedgerCommand.DeclareAgents(List.of(Samples.agent("a", 1)), null), submission(3).commands().getFirst(),
+            new LedgerCommand.Assign(new StepKey("t", "sub/p/0", 1), Samples.assignment("a")),
+            new LedgerCommand.Assign(new StepKey("t", "sub/p/1", 1), Samples.assignment("a").withTicket(7)),
+            new LedgerCommand.Assign(new StepKey("t", "sub/p/2", 1), Samples.assignment("a").withTicket(7)),
+            new LedgerCommand.ReturnItem(new StepKey("t", "sub/p/2", 1), "a", 7)));
+
+    @Test
+    void itemsThatAreGivenAheadNeedLevel13() throws IOException {
+        var golden = golden("entry-13.bin", EntryCodec.write(AHEAD_ENTRY));
+        assertEquals(AHEAD_ENTRY, EntryCodec.read(ByteBuffer.wrap(golden)));
+
+        var ledger = new Ledger(LedgerImage.empty(1));
+        ledger.apply(AHEAD_ENTRY);
+        var read = SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-13.bin", bytes(ledger.image()))));
+        assertEquals(ledger.image(), read);
+        assertEquals(List.of(false, false, true, false),
+                read.tasks().getFirst().steps().stream().map(Step::waitsAtAgent).toList());
+    }
+
     /** A swarm of release 0.3.0 wrote it, after the check of a vote had been corrected in a retry. */
     @Test
     void aSnapshotOfRelease030() throws IOException {
@@ -196,7 +216,7 @@ class GoldenTest {
 
     @Test
     void theEntryHasEveryCommand() {
-        var kinds = Stream.of(GoldenSamples.entry3(), LLM_ENTRY, RERUN_ENTRY, dataEntry())
+        var kinds = Stream.of(GoldenSamples.entry3(), LLM_ENTRY, RERUN_ENTRY, dataEntry(), AHEAD_ENTRY)
                 .flatMap(entry -> entry.commands().stream())
                 .map(Object::getClass)
                 .distinct()
@@ -294,10 +314,10 @@ class GoldenTest {
 
     @Test
     void aLaterLevelIsRefusedWithASentence() {
-        var later = EntryRecord.newBuilder().setFeatureLevel(13).build();
+        var later = EntryRecord.newBuilder().setFeatureLevel(14).build();
         var refused = assertThrows(UnreadableException.class,
                 () -> EntryCodec.read(ByteBuffer.wrap(later.toByteArray())));
-        assertEquals("the log entry has feature level 13, this release reads 1 to 12: start the release that wrote it",
+        assertEquals("the log entry has feature level 14, this release reads 1 to 13: start the release that wrote it",
                 refused.getMessage());
     }
 

@@ -92,7 +92,7 @@ class TaskModelsTest extends TestLeader {
         setDefaults(1);
         assertNull(submit("a", PROMPT.toBuilder().llm(LlmSettings.NONE.withModels(List.of("cheap"))).build()).cause());
         var task = ledger.image().tasks().getFirst();
-        var assign = new AgentFrames(1).assign(task, task.root(), 1, null).getAssign();
+        var assign = new AgentFrames(1).assign(task, task.root(), Samples.agent("a", 1), null).getAssign();
         assertEquals("cheap", assign.getLanguageModel());
     }
 }

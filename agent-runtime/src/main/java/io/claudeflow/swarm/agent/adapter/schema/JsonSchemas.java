@@ -3,6 +3,7 @@ package io.claudeflow.swarm.agent.adapter.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.agent.llm.ProviderSchemas;
 import io.claudeflow.swarm.agent.llm.Schemas;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.Draft;
@@ -30,6 +31,11 @@ public final class JsonSchemas implements Schemas {
     private static final Set<String> SUMMARIES = Set.of("properties", "patternProperties", "additionalProperties",
             "unevaluatedProperties", "items", "prefixItems", "additionalItems", "unevaluatedItems", "$ref", "anyOf",
             "oneOf", "allOf", "if");
+
+    private static final int MAX_VALIDATORS = 64;
+
+    /** By their schemas, because all items of a task have the same one. */
+    private final LruCache<String, Validator> validators = new LruCache<>(MAX_VALIDATORS);
 
     /** Makes {@code \w} match letters such as ü, as it does in Pydantic, from which many schemas come. */
     private static JsonNode withUnicodePatterns(JsonNode schema) {
@@ -93,15 +99,19 @@ public final class JsonSchemas implements Schemas {
                 keyword.equals("type") && message.matches(".*Expected.*(array|object).*"));
     }
 
-    private static List<OutputUnit> errors(JsonNode schema, JsonNode value) {
+    @Override
+    public void requireValid(JsonNode schema) {
+        var _ = validator(schema);
+    }
+
+    private List<OutputUnit> errors(JsonNode schema, JsonNode value) {
+        var validator = validator(schema);
         try {
-            var draft = schema.path("$schema").asText().contains("draft-07") ? Draft.DRAFT7 : Draft.DRAFT202012;
-            var output = Validator
-                    .create(JsonSchema.of(new JsonObject(withUnicodePatterns(schema).toString())),
-                            new JsonSchemaOptions().setDraft(draft)
-                                    .setBaseUri("https://swarm.invalid/")
-                                    .setOutputFormat(OutputFormat.Basic))
-                    .validate(new JsonArray("[" + value + "]").getValue(0));
+            OutputUnit output;
+            // The library does not say that threads may share a validator.
+            synchronized (validator) {
+                output = validator.validate(new JsonArray("[" + value + "]").getValue(0));
+            }
             if (output.getValid()) {
                 return List.of();
             }
@@ -109,5 +119,22 @@ public final class JsonSchemas implements Schemas {
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private Validator validator(JsonNode schema) {
+        return validators.get(schema.toString(), () -> {
+            try {
+                var draft = schema.path("$schema").asText().contains("draft-07") ? Draft.DRAFT7 : Draft.DRAFT202012;
+                var validator = Validator.create(JsonSchema.of(new JsonObject(withUnicodePatterns(schema).toString())),
+                        new JsonSchemaOptions().setDraft(draft)
+                                .setBaseUri("https://swarm.invalid/")
+                                .setOutputFormat(OutputFormat.Basic));
+                // Some mistakes in a schema show only when it is used.
+                var _ = validator.validate(new JsonObject());
+                return validator;
+            } catch (RuntimeException e) {
+                throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+            }
+        });
     }
 }

@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param task the name of the task
  */
 record ConversationArchive(@Nullable SharedEntries entries, StepKey key, String task, ItemRun items, RunOutput output) {
-    /** @param checkpoint the last one of the conversation; null if there was no conversation */
+    /**
+     * Fails if the conversation is wanted, and the memory has not taken it.
+     *
+     * @param checkpoint the last one of the conversation; null if there was no conversation
+     */
     Future<?> store(@Nullable String checkpoint, StepOutcome ended) {
         boolean succeeded = ended.end() == StepOutcome.End.SUCCEEDED;
         if (checkpoint == null || entries == null || succeeded && items.isLateRow()) {

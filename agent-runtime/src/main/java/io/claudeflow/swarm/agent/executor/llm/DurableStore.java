@@ -18,12 +18,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps a conversation in the step's checkpoints and, as long results are kept, in the shared memory. It waits while they are away. */
 record DurableStore(Vertx vertx, ContextCalls agent, LlmStep step, @Nullable ResultStore parts,
-        RunOutput output) implements ConversationStore {
+        @Nullable PostponedCheckpoint postponed, RunOutput output) implements ConversationStore {
     private static final long PAUSE_MILLIS = 1_000;
 
     @Override
     public void checkpoint(String json) {
-        var _ = agent.await(() -> step.checkpoint().apply(CheckpointData.of(json.getBytes(StandardCharsets.UTF_8))));
+        var _ = agent.await(() -> {
+            if (postponed != null) {
+                postponed.replace();
+            }
+            return step.checkpoint().apply(CheckpointData.of(json.getBytes(StandardCharsets.UTF_8)));
+        });
+    }
+
+    @Override
+    public boolean postpone(String json, boolean paid) {
+        var later = postponed;
+        if (later != null) {
+            agent.run(() -> later.set(json, paid));
+        }
+        return later != null;
     }
 
     @Override

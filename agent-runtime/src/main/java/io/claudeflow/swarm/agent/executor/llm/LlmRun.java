@@ -26,7 +26,6 @@ import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.kit.config.Durations;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.SecretMask;
-import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.kit.time.AwakeTimer;
 import io.claudeflow.swarm.mesh.agent.v1.LlmWork;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
@@ -34,7 +33,6 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.taskjson.conversation.ConversationPart;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
-import io.claudeflow.swarm.taskjson.conversation.Transcript;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.MergeConflictException;
 import io.vertx.core.Future;
@@ -51,7 +49,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,7 +56,6 @@ import org.slf4j.LoggerFactory;
 /** One attempt of a conversation, on a virtual thread. */
 final class LlmRun implements StepRun {
     private static final Logger LOG = LoggerFactory.getLogger(LlmRun.class);
-    private static final int LOGGED_CHARS = 300;
 
     private final LlmExecutor.Parts parts;
     private final StepModel model;
@@ -69,17 +65,14 @@ final class LlmRun implements StepRun {
     private final ContextCalls agent;
     private final Promise<StepOutcome> outcome = Promise.promise();
     private final long begin = System.nanoTime();
-    private final Transcript transcript = new Transcript();
+    private final ConversationLog log;
+    private final @Nullable PostponedCheckpoint postponed;
     private final RunFiles files;
     private final List<ConversationFolder> folders = new CopyOnWriteArrayList<>();
 
     private volatile @Nullable String checkpoint;
-    private int turn;
-
-    /** Whether this attempt has added an entry. */
-    private boolean advanced;
-    /** Whether the model was shown text that may be masked, which it may then repeat in its answer. */
-    private boolean sawMasked;
+    /** Whether the requests for the parts of a list had text that may be masked. */
+    private boolean listsSawMasked;
 
     /** Call it on the agent's context. */
     LlmRun(LlmExecutor.Parts parts, ProviderGuard guard, StepRequest request, LlmStep step, StepListener listener) {
@@ -90,6 +83,15 @@ final class LlmRun implements StepRun {
         this.parts = files.items().isItem() ? parts.forItem() : parts;
         agent = new ContextCalls(parts.vertx().getOrCreateContext());
         model = new StepModel(parts.gateway(), agent, step.calls().gateway(), guard);
+        var quiet = step.quiet();
+        log = new ConversationLog(request, listener, quiet != null);
+        postponed = quiet == null
+                ? null
+                : new PostponedCheckpoint(parts.vertx(), quiet, step.calls().gateway().step().taskUid(),
+                        parts.results());
+        if (postponed != null && step.calls().lastCheckpoint().isPresent()) {
+            postponed.replace();
+        }
     }
 
     LlmRun start() {
@@ -104,6 +106,10 @@ final class LlmRun implements StepRun {
             closeFolders();
             agent.run(() -> new ConversationArchive(parts.entries(), step.calls().gateway().step(), request.task(),
                     files.items(), listener.output()).store(checkpoint, ended)
+                    .transform(archived -> postponed == null
+                            ? Future.succeededFuture()
+                            : postponed.beforeResult(archived.failed() || parts.entries() == null
+                                    || ended.end() != StepOutcome.End.SUCCEEDED))
                     .onComplete(_ -> outcome.complete(ended)));
         });
         return this;
@@ -176,7 +182,8 @@ final class LlmRun implements StepRun {
 
     private StepOutcome answered(String text) {
         return new StepOutcome(StepOutcome.End.SUCCEEDED, 0, answer(text), false, duration(), "")
-                .with(new InlineResult(answer(text), false).masked(sawMasked ? request.mask().variables() : Set.of()));
+                .with(new InlineResult(answer(text), false)
+                        .masked(sawMasked() ? request.mask().variables() : Set.of()));
     }
 
     /** A step that is cancelled while it waits for its pictures still reports its answer, because that answer is paid for. */
@@ -194,7 +201,11 @@ final class LlmRun implements StepRun {
 
     /** Whether the answer has a mask in the place of a secret. Such an answer is never kept for reuse. */
     private boolean lacksSecret(String text) {
-        return !request.mask().on(text).equals(text) || sawMasked && text.contains(SecretMask.STARS);
+        return !request.mask().on(text).equals(text) || sawMasked() && text.contains(SecretMask.STARS);
+    }
+
+    private boolean sawMasked() {
+        return listsSawMasked || log.sawMasked();
     }
 
     private boolean isReview() {
@@ -222,7 +233,7 @@ final class LlmRun implements StepRun {
     private ConversationLoop.End converse(StepSources sources, StepLists lists) throws IOException {
         var resumed = resumed();
         var work = PromptFiles.withTools(step.work(), files);
-        var store = new DurableStore(parts.vertx(), agent, step, parts.results(), listener.output());
+        var store = new DurableStore(parts.vertx(), agent, step, parts.results(), postponed, listener.output());
         return new PictureFallback(sources, store,
                 recognized -> new StepPrompt(parts, request, work, sources.reader(), recognized, listener.output()),
                 () -> checkpoint)
@@ -241,6 +252,7 @@ final class LlmRun implements StepRun {
     /** Continues a conversation after a person has retried its task. Empty: it cannot continue. */
     private Optional<ConversationLoop.End> retry(DurableStore store, String stored, LlmWork work, StepPrompt prompt,
             StepLists lists) throws IOException {
+        boolean beganAnew = false;
         try {
             var conversation = new Conversation(store, stored);
             var input = prompt.longInput();
@@ -250,10 +262,10 @@ final class LlmRun implements StepRun {
                                     input == null ? prompt.storable(prompt.whole(), false) : prompt.whole(),
                                     StepKey.isOfVote(files.step())));
             // The failure of a new conversation is no reason to begin once more, unless it comes from the stored parts of a list.
-            advanced |= !continues && !conversation.hasListings();
+            beganAnew = !continues && !conversation.hasListings();
             return Optional.of(converse(continues ? conversation : conversation.restarted(), work, prompt, lists));
         } catch (NoAnswerException e) {
-            if (advanced || e.resumable() || e.picturesRefused()) {
+            if (beganAnew || log.hasAdvanced() || e.resumable() || e.picturesRefused()) {
                 throw e;
             }
             listener.output().warn("the conversation began again, because it could not continue: " + e.getMessage());
@@ -266,7 +278,7 @@ final class LlmRun implements StepRun {
     }
 
     private StepParts host(StepPrompt prompt) {
-        return new StepParts(prompt, model, files.items().isItem(), listener, this::report);
+        return new StepParts(prompt, model, files.items().isItem(), listener, log::report);
     }
 
     private void began(Entry.Prompt first) {
@@ -293,7 +305,7 @@ final class LlmRun implements StepRun {
                                     attachment, splits, cuts),
                             inParts));
         } finally {
-            sawMasked |= conversation.hasListings() && prompt.whole().text().contains(SecretMask.STARS);
+            listsSawMasked |= conversation.hasListings() && prompt.whole().text().contains(SecretMask.STARS);
             checkpoint = conversation.isEmpty() ? null : conversation.json();
         }
     }
@@ -314,13 +326,12 @@ final class LlmRun implements StepRun {
                             .entries(),
                     prompt.text());
         }
-        turn = 0;
-        conversation.entries().forEach(this::follow);
+        log.resume(conversation.entries());
         began(conversation.all(Entry.Prompt.class).findFirst().orElse(prompt));
         var testRequest = new TestRequest(conversation, work.getTestRequest());
-        var beforeTest = work.getWithdrawsTest() ? testRequest.withdraw(this::report) : null;
+        var beforeTest = work.getWithdrawsTest() ? testRequest.withdraw(log::report) : null;
         if (beforeTest == null && !work.getTestRequest().isEmpty()) {
-            testRequest.ask(this::report);
+            testRequest.ask(log::report);
         }
         var folder = new ConversationFolder(this::openShell, request, files, conversation, listener.output());
         folders.add(folder);
@@ -332,35 +343,12 @@ final class LlmRun implements StepRun {
         var loop = new ConversationLoop(conversation, assignment,
                 model.with(attachment, files.items().isItem()), parts.schemas(), cuts);
         try {
-            return new FolderWork(loop, folder, work, request.mask(), listener.output(), this::report).run(beforeTest);
+            return new FolderWork(loop, folder, work, request.mask(), listener.output(), log::report).run(beforeTest);
         } finally {
             loop.warnings().forEach(listener.output()::warn);
             if (loop.hurried()) {
                 listener.output().keepForReuse("");
             }
-        }
-    }
-
-    private List<Transcript.Line> follow(Entry entry) {
-        turn += entry instanceof Entry.Reply ? 1 : 0;
-        sawMasked |= entry instanceof Entry.Called called && called.output().contains(SecretMask.STARS)
-                || entry instanceof Entry.Prompt prompt && prompt.text().contains(SecretMask.STARS);
-        return transcript.lines(entry);
-    }
-
-    private void report(Entry entry) {
-        advanced = true;
-        listener.lines(follow(entry).stream().map(line -> {
-            var text = request.mask().on(line.text()).replaceAll("\\s+", " ");
-            return line.speaker() + ": " + ShortText.of(text, LOGGED_CHARS);
-        }).toList());
-        if (entry instanceof Entry.Reply reply) {
-            listener.progress(-1, "turn " + turn
-                    + reply.calls()
-                            .stream()
-                            .map(Entry.Call::tool)
-                            .distinct()
-                            .collect(Collectors.joining(", ", reply.calls().isEmpty() ? "" : ": ", "")));
         }
     }
 

@@ -154,7 +154,7 @@ public final class StepReportHandler {
                     stopIfProviderIsDown(result, written);
                 });
         if (ending == LedgerCommand.Ending.SUCCEEDED) {
-            dispatch.succeeding(AgentFrames.key(step), agent);
+            dispatch.succeeding(AgentFrames.key(step), agent, result.getDurationMillis());
         }
     }
 
@@ -240,9 +240,10 @@ public final class StepReportHandler {
             dispatch.leave(agent);
         }
         if (frames.current(reject.getStep())) {
-            log.report(
-                    new LedgerCommand.RejectStep(AgentFrames.key(reject.getStep()), agent, bounded(reject.getReason())),
-                    now, _ -> {});
+            var step = AgentFrames.key(reject.getStep());
+            log.report(reject.getTicket() == 0
+                    ? new LedgerCommand.RejectStep(step, agent, bounded(reject.getReason()))
+                    : new LedgerCommand.ReturnItem(step, agent, reject.getTicket()), now, _ -> {});
         }
     }
 

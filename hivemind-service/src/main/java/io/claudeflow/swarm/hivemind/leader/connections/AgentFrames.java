@@ -9,6 +9,7 @@ import io.claudeflow.swarm.hivemind.ledger.patch.StepModels;
 import io.claudeflow.swarm.hivemind.ledger.task.PendingOutcome;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
+import io.claudeflow.swarm.mesh.agent.v1.Ahead;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
 import io.claudeflow.swarm.mesh.agent.v1.CancelStep;
 import io.claudeflow.swarm.mesh.agent.v1.CheckpointAck;
@@ -20,8 +21,10 @@ import io.claudeflow.swarm.mesh.agent.v1.Refused;
 import io.claudeflow.swarm.mesh.agent.v1.ResultAck;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.Welcome;
+import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.memory.TaskData;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +106,7 @@ public final class AgentFrames {
                 .build();
     }
 
-    public GatewayFrame assign(Task task, io.claudeflow.swarm.hivemind.ledger.step.Step step, int slots,
+    public GatewayFrame assign(Task task, io.claudeflow.swarm.hivemind.ledger.step.Step step, AgentDeclaration agent,
             @Nullable String lastError) {
         var spec = ReviewPrompt.specAt(task, step.path());
         var assign = Assign.newBuilder()
@@ -112,7 +115,9 @@ public final class AgentFrames {
                 .setName(task.about().name())
                 .setExecutor(spec.executor())
                 .setScript(spec.script())
-                .setMaxConcurrentTasks(slots)
+                .setMaxConcurrentTasks(agent.slots())
+                .setQuiet(isQuiet(task, step.path()))
+                .setConversationSlot(agent.conversations() > 0 && task.spec().onlyConverses(step.path()))
                 .setAgentFields(spec.agentFields())
                 .setWorkspace(spec.workspace().json())
                 .setLanguageModel(StepModels.of(task, step.path()))
@@ -126,6 +131,10 @@ public final class AgentFrames {
                 .setGraceMillis(spec.timeouts().grace().toMillis())
                 .setFenceKills(spec.retries().onLost() == OnLost.NEVER)
                 .setTraceparent(task.about().traceparent());
+        var holder = step.holder();
+        if (holder != null && holder.isAhead()) {
+            assign.setAhead(Ahead.newBuilder().setTicket(holder.ticket()).setSlots(agent.maxConcurrentTasks()));
+        }
         variables.addTo(assign, task, step.path());
         var workflow = task.spec().workflow();
         assign.setReferencedVariables(!spec.referencedVariables().isEmpty())
@@ -156,6 +165,12 @@ public final class AgentFrames {
             assign.setLastPercent(progress.percent());
         }
         return GatewayFrame.newBuilder().setAssign(assign).build();
+    }
+
+    /** A person who redoes an item wants to see what happens. */
+    private static boolean isQuiet(Task task, String path) {
+        return task.spec().onlyConverses(path) && task.mayReportStartLate(path) && !isFresh(task, path)
+                && Integer.parseInt(path.substring(path.lastIndexOf('/') + 1)) >= TaskData.LOGGED_PROMPTS;
     }
 
     /** Whether a step ignores a result that is kept for reuse. A hedge does as the step that it repeats. */

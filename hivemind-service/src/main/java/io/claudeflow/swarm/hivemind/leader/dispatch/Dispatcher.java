@@ -21,7 +21,6 @@ import io.claudeflow.swarm.hivemind.scheduler.Scheduler;
 import io.claudeflow.swarm.hivemind.scheduler.Slot;
 import io.claudeflow.swarm.hivemind.topology.Positions;
 import io.claudeflow.swarm.hivemind.topology.Ring;
-import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.hivemind.StepDuration;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.ArrayList;
@@ -68,6 +67,7 @@ public final class Dispatcher {
     private final TopologyPlacement topology;
     private final RecentDurations durations = new RecentDurations();
     private final StepOutcomes outcomes;
+    private final ItemsAhead ahead;
     private int proposed;
     private int ticks;
 
@@ -86,6 +86,7 @@ public final class Dispatcher {
         topology = new TopologyPlacement(view, scheduler, stepsByAgent);
         sender = new StepSender(view, log, transport, sessions, frames, scheduler.experience(), topology);
         outcomes = new StepOutcomes(view, scheduler.experience());
+        ahead = new ItemsAhead(view, scheduler);
     }
 
     /** The topology or its agents have changed, or may have. */
@@ -177,7 +178,7 @@ public final class Dispatcher {
         var key = before.key(was);
         var since = stepsByAgent.remove(holder.agentUid(), before.uid(), was.path());
         var agent = view.agent(holder.agentUid());
-        if (after != null && since != null && agent != null) {
+        if (after != null && since != null && agent != null && !holder.isAhead()) {
             durations.ended(after, was, agent, stepsByAgent.load(agent.uid()),
                     log.now() - Math.min(since, was.work().since()));
         }
@@ -239,7 +240,7 @@ public final class Dispatcher {
         }
         var job = agent.declaration().job();
         if (job != null) {
-            give(job, who.assignment(agent), session);
+            sender.give(job, who.assignment(agent), session);
         } else if (!session.otherRelease) {
             freed.values().removeIf(agent.uid()::equals);
             int conversations = agent.declaration().conversations();
@@ -250,23 +251,6 @@ public final class Dispatcher {
 
     private int used(Slot slot) {
         return stepsByAgent.load(slot) + reserved.getOrDefault(slot, 0);
-    }
-
-    /**
-     * Assigns a step to the pod of its Job. If the step no longer waits, nothing is assigned, and the pod ends because of the task's state.
-     */
-    private void give(StepKey step, Assignment to, AgentSession session) {
-        var task = view.task(step.taskUid());
-        var wanted = task == null ? null : task.step(step.path());
-        if (wanted == null || wanted.phase() != StepPhase.JOB_WANTED || wanted.begun() != step.attempt()) {
-            return;
-        }
-        if (session.otherRelease) {
-            sessions.tell(to.agentUid(), AgentFrames.refused("OtherRelease", "the Job's image has the agent of another"
-                    + " release; use an image with the agent of release " + Release.VERSION));
-        } else {
-            log.note(new LedgerCommand.Assign(step, to));
-        }
     }
 
     public void leave(String agentUid) {
@@ -328,12 +312,14 @@ public final class Dispatcher {
      * The success of an attempt has been proposed. If steps wait, its place is given away at once, so that the next assignment can share its
      * entry. The log keeps their order, and refuses the assignment if the agent has no room after all.
      */
-    public void succeeding(StepKey key, String agentUid) {
+    public void succeeding(StepKey key, String agentUid, long durationMillis) {
         var step = view.held(key);
         var holder = step == null ? null : step.holder();
         if (scheduler.waiting() > 0 && holder != null && holder.agentUid().equals(agentUid)
                 && freed.put(key, agentUid) == null) {
-            scheduler.release(Slot.of(agentUid, Objects.requireNonNull(view.task(key.taskUid())).spec(), key.path()));
+            var task = Objects.requireNonNull(view.task(key.taskUid()));
+            scheduler.release(Slot.of(agentUid, task.spec(), key.path()));
+            ahead.succeeded(task, key, agentUid, durationMillis, log.now());
         }
     }
 
@@ -352,7 +338,9 @@ public final class Dispatcher {
         boolean placesFreed;
         do {
             placesFreed = false;
-            for (var placement : scheduler.place(MAX_PROPOSED - proposed)) {
+            var placements = new ArrayList<>(scheduler.place(MAX_PROPOSED - proposed));
+            placements.addAll(ahead.place(MAX_PROPOSED - proposed - placements.size(), log.now()));
+            for (var placement : placements) {
                 if (throttle.holdsBack(placement, log.now())) {
                     scheduler.release(placement.slot());
                     placesFreed = true;

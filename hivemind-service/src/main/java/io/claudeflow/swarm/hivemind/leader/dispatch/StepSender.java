@@ -1,15 +1,18 @@
 package io.claudeflow.swarm.hivemind.leader.dispatch;
 
 import io.claudeflow.swarm.hivemind.leader.connections.AgentFrames;
+import io.claudeflow.swarm.hivemind.leader.connections.AgentSession;
 import io.claudeflow.swarm.hivemind.leader.connections.ConnectedAgents;
 import io.claudeflow.swarm.hivemind.leader.term.TermProposer;
 import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.hivemind.ledger.LedgerView;
 import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
+import io.claudeflow.swarm.hivemind.ledger.step.StepPhase;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.hivemind.scheduler.Experience;
+import io.claudeflow.swarm.kit.release.Release;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import java.util.HashSet;
@@ -58,12 +61,29 @@ public final class StepSender {
         }
         if (who.process().equals(holder.session())) {
             var agent = Objects.requireNonNull(view.agent(holder.agentUid()));
-            var frame = frames.assign(task, step, agent.declaration().slots(), experience.lastError(task.key(step)));
+            var frame = frames.assign(task, step, agent.declaration(), experience.lastError(task.key(step)));
             transport.send(session.id, LlmAssignments.completed(frame, task, step, view, topology.shape()));
         } else {
             untold.add(task.key(step));
             log.insist(new LedgerCommand.RejectStep(task.key(step), holder.agentUid(),
                     "its agent was started anew before it was told"));
+        }
+    }
+
+    /**
+     * Assigns a step to the pod of its Job. If the step no longer waits, nothing is assigned, and the pod ends because of the task's state.
+     */
+    void give(StepKey step, Assignment to, AgentSession session) {
+        var task = view.task(step.taskUid());
+        var wanted = task == null ? null : task.step(step.path());
+        if (wanted == null || wanted.phase() != StepPhase.JOB_WANTED || wanted.begun() != step.attempt()) {
+            return;
+        }
+        if (session.otherRelease) {
+            sessions.tell(to.agentUid(), AgentFrames.refused("OtherRelease", "the Job's image has the agent of another"
+                    + " release; use an image with the agent of release " + Release.VERSION));
+        } else {
+            log.note(new LedgerCommand.Assign(step, to));
         }
     }
 

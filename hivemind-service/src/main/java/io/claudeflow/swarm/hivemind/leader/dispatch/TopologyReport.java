@@ -45,7 +45,8 @@ public final class TopologyReport {
                         : TopologyView.Presence.CONNECTED;
         var above = agent.lost() ? null : now.shape().above(agent);
         return new TopologyView.Member(agent.name(), agent.declaration().type(), presence,
-                above == null ? null : above.name(), stepsByAgent.load(agent.uid()),
+                above == null ? null : above.name(),
+                (int) stepsByAgent.of(agent.uid()).stream().filter(held -> !held.step().waitsAtAgent()).count(),
                 agent.declaration().slots());
     }
 }

@@ -134,6 +134,7 @@ public final class Ledger {
             case LedgerCommand.StepCheckpoint checkpoint -> reports.checkpoint(checkpoint);
             case LedgerCommand.StepFinished finished -> reports.finished(finished);
             case LedgerCommand.RejectStep reject -> reports.rejected(reject);
+            case LedgerCommand.ReturnItem item -> reports.returned(item);
             case LedgerCommand.HandBackStep back -> reports.handedBack(back);
             case LedgerCommand.BeginDrain begin -> {
                 if (state.drain() == null) {

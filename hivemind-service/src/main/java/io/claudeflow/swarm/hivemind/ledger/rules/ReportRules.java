@@ -181,6 +181,16 @@ final class ReportRules {
         return STORED;
     }
 
+    LedgerResult returned(LedgerCommand.ReturnItem report) {
+        var present = present(report.step(), report.agentUid());
+        if (present == null || !present.holder().isAhead() || present.holder().ticket() != report.ticket()) {
+            return late(report.step());
+        }
+        attempts.returned(present.task(), present.step().unassigned(), "HandedBack",
+                "given back by " + present.holder().agentName() + " before it began");
+        return STORED;
+    }
+
     LedgerResult handedBack(LedgerCommand.HandBackStep report) {
         var present = present(report.step(), report.agentUid());
         if (present == null) {

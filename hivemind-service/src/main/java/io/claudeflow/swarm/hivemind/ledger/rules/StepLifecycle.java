@@ -149,7 +149,7 @@ final class StepLifecycle implements PatchVote.Lifecycle {
             fulfilled(noted, step, null, false);
         } else if (task.spec().retries().onLost() == OnLost.NEVER || AnswerRules.losesAnswer(task, step, why)) {
             end(noted, lost(step), TaskPhase.FAILED, why);
-        } else if (charge && !step.path().equals(StepKey.EXIT)) {
+        } else if (charge && !step.waitsAtAgent() && !step.path().equals(StepKey.EXIT)) {
             failed(noted, step, why);
         } else {
             state.put(noted.with(ready(task, lost(step))));

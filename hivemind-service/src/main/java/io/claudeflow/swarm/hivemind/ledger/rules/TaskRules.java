@@ -191,7 +191,7 @@ final class TaskRules {
         int slots = state.registers.conversationRules()
                 ? agent.declaration().slots()
                 : agent.declaration().maxConcurrentTasks();
-        if (state.held.load(agent.uid()) >= slots) {
+        if (!to.isAhead() && state.held.load(agent.uid()) >= slots) {
             return "the agent has no room";
         }
         return state.drain() != null ? "the swarm is being drained" : null;

@@ -239,6 +239,18 @@ public record Step(String path, StepPhase phase, Count count, long deadline, @Nu
         return new Step(path, next, one, until, null, progress, work, startedAt, exitCode, end, last, output);
     }
 
+    /** Undoes the assignment of an attempt that has not run, so that the next attempt has its number. */
+    public Step unassigned() {
+        var one = new Count(count.begun() - 1, count.stored(), count.charged(), count.resumed(), count.fresh());
+        return new Step(path, StepPhase.WAITING, one, NEVER, null, progress, work, startedAt, exitCode, end, last,
+                output);
+    }
+
+    /** Whether an agent got it ahead, and has not reported its start. */
+    public boolean waitsAtAgent() {
+        return phase == StepPhase.ASSIGNED && assignment != null && assignment.isAhead();
+    }
+
     public Step with(Assignment to) {
         return new Step(path, phase, count, deadline, to, progress, work, startedAt, exitCode, end, last, output);
     }

@@ -40,6 +40,8 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
         @Nullable Outcome outcome, List<TaskTransition> transitions) {
     public static final int TRANSITIONS = 16;
 
+    private static final int AMPLE_START_SECONDS = 5;
+
     public Task {
         steps = TaskSteps.of(steps);
         transitions = List.copyOf(transitions);
@@ -172,6 +174,12 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
     /** Whether only the elected agent may do that step, because its answer is its ballot. */
     public boolean bindsAgent(Step step) {
         return step.path().startsWith(StepKey.CANDIDATE) && !spec().votesOnPatches();
+    }
+
+    /** Whether the step is an item whose agent may take a second to report its start. The strategy adaptive measures from that report. */
+    public boolean mayReportStartLate(String path) {
+        return path.startsWith(StepKey.SUB) && spec().workflow().item(path) != null && birth.choice() == null
+                && spec().timeouts().start().toSeconds() >= AMPLE_START_SECONDS;
     }
 
     /** The steps of its candidates, including those that have not run since a retry. */

@@ -113,6 +113,7 @@ class ReplayTest {
                     .toString()
                     .replace(", output=null", "")
                     .replace(", fresh=false", "")
+                    .replace(", ticket=0", "")
                     .replace(", failedPatches=[], proofVote=null, bestRound=null", "")
                     .replace(", chosen=false, reason=null", "")
                     // The recorded release did not show the last attempt of a step.

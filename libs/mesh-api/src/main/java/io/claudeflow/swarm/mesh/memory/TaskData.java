@@ -29,5 +29,8 @@ public final class TaskData {
     /** The most requests in such a batch. */
     public static final int MAX_BATCH = 64;
 
+    /** So many items of a subtask keep the log of a prompt that succeeds, and have its conversation in the ledger as well as in the memory. */
+    public static final int LOGGED_PROMPTS = 256;
+
     private TaskData() {}
 }

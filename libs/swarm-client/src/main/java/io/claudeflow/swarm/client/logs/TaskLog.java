@@ -12,10 +12,13 @@ import io.claudeflow.swarm.client.task.Templates;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.hivemind.DataPiece;
+import io.claudeflow.swarm.mesh.memory.TaskData;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +67,20 @@ public final class TaskLog {
             @Nullable String item, boolean prefix) {
         var resource = new Tasks(api, namespace).find(name).orElse(null);
         Templates.refuse(resource);
-        TablePart.noteOnLateRows(resource).ifPresent(sink::say);
+        TablePart.noteOnLateRows(resource).or(() -> noteOnManyPrompts(resource)).ifPresent(sink::say);
         return new TaskLog(api, sink, name, resource, source, item, prefix);
+    }
+
+    private static Optional<String> noteOnManyPrompts(@Nullable KubeObject task) {
+        return Optional.ofNullable(task)
+                .map(known -> known.json().path("spec"))
+                .filter(spec -> spec.path("subtasks")
+                        .valueStream()
+                        .anyMatch(subtask -> subtask.path("items").size() > TaskData.LOGGED_PROMPTS
+                                && subtask.path("executor").asText(spec.path("executor").asText()).equals("llm")))
+                .map(_ -> "After the first " + TaskData.LOGGED_PROMPTS
+                        + " items, a prompt without a shell has a log only if it fails. To read the conversations: swarm task chat "
+                        + Objects.requireNonNull(task).name());
     }
 
     /** Prints all output so far. */
