@@ -84,7 +84,7 @@ public final class AgentVerticle extends ServiceVerticle {
                 new InputSources.Shared(archives,
                         new GitSource(config.shell().path(), environment.variables(),
                                 config.authorities().variables()),
-                        new ItemCache(config.shell().workspace(), model)),
+                        new ItemCache(model)),
                 memory == null ? null : new MemoryLogs(vertx, memory), config.tracer(),
                 ProxyVariables.credentials(environment.variables()),
                 config.shell().local() ? config.shell().machineFolder() : null, lookup);

@@ -10,7 +10,6 @@ import io.claudeflow.swarm.workspace.files.FolderScan;
 import io.claudeflow.swarm.workspace.files.SameContent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class ItemCache {
     private static final int MAX_TASKS = 8;
 
-    final SpareCopies copies;
     /** The agent's own model. */
     final AnsweringModel model;
     private final LruCache<String, SharedInputs> byTask = new LruCache<>(MAX_TASKS);
@@ -49,8 +47,7 @@ public final class ItemCache {
         }
     }
 
-    public ItemCache(Path workspace, @Nullable AgentModel model) {
-        copies = new SpareCopies(workspace);
+    public ItemCache(@Nullable AgentModel model) {
         this.model = AnsweringModel.of(model);
     }
 

@@ -17,13 +17,9 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
-import io.claudeflow.swarm.workspace.files.Folder;
-import io.claudeflow.swarm.workspace.files.PristineFolder;
-import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,8 +38,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The part of a run's files that depends on its item: the item's data, its share of the inputs, and a result that can be reused. */
 public final class ItemRun {
-    /** Fewer files are unpacked about as fast as their changes are undone. */
-    private static final int MIN_SPARE_FILES = 8;
     private static final int MAX_NAME_BYTES = 300;
     private static final Pattern ASKS_FOR_NAME = Pattern
             .compile("(?i)(file|document).?s?.?name|name of \\w+ (file|document)|(?<![a-z])(path|folder|directory)");
@@ -59,7 +53,6 @@ public final class ItemRun {
     private boolean namesInput;
     private String sharedDigest = "";
     private List<String> sameContent = List.of();
-    private @Nullable PristineFolder pristine;
     private @Nullable List<String> keptDoubts;
     private final List<String> readingDoubts = new ArrayList<>();
     private @Nullable DocumentReader documents;
@@ -360,31 +353,5 @@ public final class ItemRun {
     private List<String> tools() {
         var tools = assign.getLlm().getToolsList().stream().sorted().toList();
         return tools.equals(List.of(LlmSettings.TASKS)) ? List.of() : tools;
-    }
-
-    /** Fills an empty folder for a script that installs nothing, with the copy of an earlier item if there is one. */
-    public WorkingCopy checkOut(RunFiles files, Path work) throws IOException {
-        var base = files.base();
-        if (!isItem() || base.size() < MIN_SPARE_FILES || settings.isolated() != null
-                || Objects.requireNonNull(item()).file() != null || !files.unchanged()) {
-            return files.checkOut(work, null);
-        }
-        var spare = sources.items().copies.take(assign.getStep().getTaskUid(), work);
-        var copy = spare == null
-                ? files.checkOut(work, null)
-                : files.adopt(new WorkingCopy(new Folder(work), base, spare.state()));
-        pristine = spare == null ? new PristineFolder(copy.folder()) : spare;
-        return copy;
-    }
-
-    /** Leaves the copy to the next item. Call it when the script's processes have ended, and its files are stored. */
-    public void release(RunFiles files, WorkingCopy copy) {
-        try {
-            if (pristine != null && pristine.restore(copy.folder(), files.base())) {
-                sources.items().copies.keep(assign.getStep().getTaskUid(), copy.folder().root(), pristine);
-            }
-        } catch (IOException e) {
-            output.say("the next item unpacks the inputs again: " + e);
-        }
     }
 }

@@ -57,6 +57,7 @@ public final class RunFiles implements AutoCloseable {
     private final StepSecrets secrets;
     private final TurnFiles turn;
     private final Changes earlier = new Changes();
+    private List<StoredArchive> earlierArchives = List.of();
     private List<String> droppedEdits = List.of();
     private NavigableMap<String, FileVersion> inputs = Collections.emptyNavigableMap();
     private @Nullable NavigableMap<String, FileVersion> base;
@@ -130,7 +131,8 @@ public final class RunFiles implements AutoCloseable {
             inputs = merge().workingFiles(inputs);
             var files = inputs;
             var merge = new StepMerge("swarm task diff " + taskName);
-            for (var archive : earlierChanges()) {
+            earlierArchives = earlierChanges();
+            for (var archive : earlierArchives) {
                 merge.add(archive.stepOption(), Changes.of(sources.stored(archive)));
             }
             earlier.add(merge.changes());
@@ -188,7 +190,16 @@ public final class RunFiles implements AutoCloseable {
 
     /** Whether the folder begins without anything that another step has produced. Call it after {@link #base}. */
     public boolean unchanged() {
-        return earlier.isEmpty() && (earlierSubtasks.isEmpty() || !hasArtifacts());
+        return earlier.isEmpty() && !getsArtifacts();
+    }
+
+    boolean getsArtifacts() {
+        return !earlierSubtasks.isEmpty() && hasArtifacts();
+    }
+
+    /** The archives of {@link #earlier}. */
+    List<StoredArchive> earlierArchives() {
+        return earlierArchives;
     }
 
     private List<StoredArchive> earlierChanges() throws IOException {
@@ -224,15 +235,7 @@ public final class RunFiles implements AutoCloseable {
 
     /** Fills an empty folder, which is given as a real path. */
     public WorkingCopy checkOut(Path work, @Nullable Borrowed borrowed) throws IOException {
-        var files = base();
-        var times = new FileTimes(Optional.ofNullable(borrowed).map(Borrowed::timeRanks).orElse(Map.of()),
-                earlier.after().keySet());
-        var copy = new WorkingCopy(new Folder(work), files, times);
-        for (var empty : sources.emptyFolders()) {
-            if (earlier.after().keySet().stream().noneMatch(file -> (empty + "/").startsWith(file + "/"))) {
-                Files.createDirectories(copy.folder().resolve(empty));
-            }
-        }
+        var copy = unpack(work, base(), times(borrowed));
         artifacts.fetch(work);
         if (isConversation || workspace.hasFiles()) {
             copy.begin(state(copy));
@@ -240,10 +243,25 @@ public final class RunFiles implements AutoCloseable {
         return copy;
     }
 
-    /** Reuses a working copy that already has the inputs, and fetches the artifacts into it. */
-    WorkingCopy adopt(WorkingCopy copy) throws IOException {
-        artifacts.fetch(copy.folder().root());
+    /** Call it after {@link #base}. */
+    public FileTimes times(@Nullable Borrowed borrowed) {
+        return new FileTimes(Optional.ofNullable(borrowed).map(Borrowed::timeRanks).orElse(Map.of()),
+                earlier.after().keySet());
+    }
+
+    WorkingCopy unpack(Path work, NavigableMap<String, FileVersion> files, FileTimes times) throws IOException {
+        var copy = new WorkingCopy(new Folder(work), files, times);
+        for (var empty : sources.emptyFolders()) {
+            if (earlier.after().keySet().stream().noneMatch(file -> (empty + "/").startsWith(file + "/"))) {
+                Files.createDirectories(copy.folder().resolve(empty));
+            }
+        }
         return copy;
+    }
+
+    /** For a folder that has the inputs already. */
+    public void fetchArtifacts(Path work) throws IOException {
+        artifacts.fetch(work);
     }
 
     /** Writes the changes of earlier steps. */

@@ -84,7 +84,7 @@ class AgentSessionIT {
                         ArtifactStore.NONE,
                         new InputSources.Shared(ArchiveCache.join(workspace.resolve(".swarm"), ""),
                                 new GitSource("", Map.of(), Map.of()),
-                                new ItemCache(workspace, null)),
+                                new ItemCache(null)),
                         null,
                         Tracer.none(), Map.of(), null, new ModelLookup(null, null, Future::succeededFuture)));
     }

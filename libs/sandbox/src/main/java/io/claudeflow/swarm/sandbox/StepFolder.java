@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -24,23 +25,33 @@ public record StepFolder(Path root, String marker, Path shortRoot, Path work) {
     /** Programs create sockets below $TMPDIR, and the path of a socket has at most 104 bytes. */
     private static final Pattern SHORT = Pattern.compile("[!-~]{1,48}");
     private static final int NAME = 40;
+    private static final Pattern UNSAFE = Pattern.compile("[^A-Za-z0-9.-]");
     private static final Pattern ROOT_NAME = Pattern.compile("[\\w.-]+-\\d+-[0-9a-f]{8}");
     private static final Path LINKS = Path.of("/tmp");
 
     public static StepFolder create(Path workspace, String owner, int attempt, Layout layout, String script)
             throws IOException {
         var marker = UUID.randomUUID().toString();
-        var name = owner.replaceAll("[^A-Za-z0-9.-]", "_");
-        var root = Files.createDirectories(workspace.toAbsolutePath()
-                .resolve(name.substring(0, Math.min(NAME, name.length())) + "-" + attempt + "-"
-                        + marker.substring(0, 8)));
-        var folder = new StepFolder(root, marker, shorten(root, marker),
-                root.resolve(layout.work()));
+        var root = Files.createDirectories(workspace.toAbsolutePath().resolve(name(owner, attempt, marker)));
+        var folder = new StepFolder(root, marker, shorten(root, marker), root.resolve(layout.work()));
         Files.createDirectory(folder.home());
         Files.createDirectories(folder.work());
         Files.createDirectory(folder.temporary());
         Files.writeString(folder.script(), script);
         return folder;
+    }
+
+    /** Gives the folder to another run, with another marker and other paths. Nothing is left at its present paths. */
+    public StepFolder renamed(String owner, int attempt) throws IOException {
+        removeBesideRoot();
+        var next = UUID.randomUUID().toString();
+        var moved = Files.move(root, root.resolveSibling(name(owner, attempt, next)), StandardCopyOption.ATOMIC_MOVE);
+        return new StepFolder(moved, next, shorten(moved, next), moved.resolve(root.relativize(work)));
+    }
+
+    private static String name(String owner, int attempt, String marker) {
+        var name = UNSAFE.matcher(owner).replaceAll("_");
+        return name.substring(0, Math.min(NAME, name.length())) + "-" + attempt + "-" + marker.substring(0, 8);
     }
 
     private static Path shorten(Path root, String marker) {
@@ -143,6 +154,9 @@ public record StepFolder(Path root, String marker, Path shortRoot, Path work) {
         if (!shortRoot.equals(root)) {
             Files.deleteIfExists(shortRoot);
         }
-        FileTrees.remove(StepMount.layers(root));
+        // Most steps have none, and this call finds that out without an exception.
+        if (Files.exists(StepMount.layers(root))) {
+            FileTrees.remove(StepMount.layers(root));
+        }
     }
 }

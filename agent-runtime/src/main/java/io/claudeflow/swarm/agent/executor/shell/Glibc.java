@@ -70,12 +70,12 @@ final class Glibc {
     record Child(int pid, int out, int err) {}
 
     /**
-     * Starts a process in a new session, with no input and no other open files. Null: it cannot be started.
+     * Starts a process in a new session, with that file as its input and no other open files. Null: it cannot be started.
      *
      * @param command begins with the program's absolute path
      * @param environment each as NAME=VALUE
      */
-    static @Nullable Child spawn(List<String> command, List<String> environment, Path directory) {
+    static @Nullable Child spawn(List<String> command, List<String> environment, Path directory, Path input) {
         return call(arena -> {
             var out = arena.allocate(JAVA_INT, 2);
             var err = arena.allocate(JAVA_INT, 2);
@@ -85,7 +85,8 @@ final class Glibc {
             int pid = -1;
             if ((int) Functions.PIPE.invokeExact(err, O_CLOEXEC) == 0) {
                 pid = spawn(arena, strings(arena, command), strings(arena, environment),
-                        arena.allocateFrom(directory.toString()), out.getAtIndex(JAVA_INT, 1),
+                        arena.allocateFrom(directory.toString()), arena.allocateFrom(input.toString()),
+                        out.getAtIndex(JAVA_INT, 1),
                         err.getAtIndex(JAVA_INT, 1));
                 closeUnused(err, pid);
             }
@@ -95,6 +96,7 @@ final class Glibc {
     }
 
     private static int spawn(Arena arena, MemorySegment command, MemorySegment environment, MemorySegment directory,
+            MemorySegment input,
             int out, int err) throws Throwable {
         var attributes = arena.allocate(STRUCT_BYTES, Long.BYTES);
         var actions = arena.allocate(STRUCT_BYTES, Long.BYTES);
@@ -104,7 +106,7 @@ final class Glibc {
                 && (int) Functions.NEW_ACTIONS.invokeExact(actions) == 0
                 && (int) Functions.DUPLICATE.invokeExact(actions, out, 1) == 0
                 && (int) Functions.DUPLICATE.invokeExact(actions, err, 2) == 0
-                && (int) Functions.OPEN.invokeExact(actions, 0, arena.allocateFrom("/dev/null"), 0, 0) == 0
+                && (int) Functions.OPEN.invokeExact(actions, 0, input, 0, 0) == 0
                 && (int) Functions.CLOSE_FROM.invokeExact(actions, 3) == 0
                 && (int) Functions.CHANGE_DIRECTORY.invokeExact(actions, directory) == 0
                 && (int) Functions.SPAWN.invokeExact(pid, command.get(ADDRESS, 0), actions, attributes, command,

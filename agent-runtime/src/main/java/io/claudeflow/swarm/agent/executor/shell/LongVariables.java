@@ -27,6 +27,9 @@ final class LongVariables {
 
     /** Removes variables that are too long from the map, the longest first; returns their names. */
     static List<String> move(Map<String, String> variables, Path folder) throws IOException {
+        if (areShort(variables)) {
+            return List.of();
+        }
         var sizes = variables.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, LongVariables::size));
         int all = sizes.values().stream().mapToInt(Integer::intValue).sum();
         var moved = new ArrayList<String>();
@@ -42,6 +45,15 @@ final class LongVariables {
             write(moved, variables, folder);
         }
         return moved;
+    }
+
+    /** This quick estimate suffices for most steps. A character has at most three bytes. */
+    private static boolean areShort(Map<String, String> variables) {
+        long chars = 0;
+        for (var variable : variables.entrySet()) {
+            chars += variable.getKey().length() + variable.getValue().length() + 1;
+        }
+        return 3 * chars <= MAX_VARIABLE_BYTES;
     }
 
     /** Whether a script names a variable in another way than bash does, as in {@code os.environ["NAME"]}. */

@@ -6,7 +6,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 
-/** Calls kill(2) of the C library, because the JDK can signal single processes only, not process groups. Returns at once. Any thread. */
+/** Calls the C library, because the JDK knows only single processes, not their groups and sessions. Returns at once. Any thread. */
 final class Posix {
     static final int SIGKILL = 9;
     static final int SIGTERM = 15;
@@ -14,6 +14,10 @@ final class Posix {
     private static final MethodHandle KILL = Linker.nativeLinker()
             .downcallHandle(Linker.nativeLinker().defaultLookup().findOrThrow("kill"),
                     FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+
+    private static final MethodHandle GET_SESSION = Linker.nativeLinker()
+            .downcallHandle(Linker.nativeLinker().defaultLookup().findOrThrow("getsid"),
+                    FunctionDescriptor.of(JAVA_INT, JAVA_INT));
 
     private Posix() {}
 
@@ -25,9 +29,13 @@ final class Posix {
         return kill((int) -group, signal);
     }
 
-    /** Whether there is a process or thread with that ID that may be signalled. */
-    static boolean exists(long pid) {
-        return kill((int) pid, 0);
+    /** The session of the process or thread with that ID; -1: there is no such process. */
+    static long session(long pid) {
+        try {
+            return (int) GET_SESSION.invokeExact((int) pid);
+        } catch (Throwable e) {
+            throw new IllegalStateException("getsid(2) could not be called", e);
+        }
     }
 
     private static boolean kill(int target, int signal) {

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 
 /** The variables with which the programs of scripts find the pod's HTTP proxy. Programs differ in whether they read upper or lower case. */
 public final class ProxyVariables {
-    private static final Pattern NAME = Pattern.compile("(?i)(https?|all|no)_proxy");
+    private static final String SUFFIX = "_proxy";
+    private static final Pattern NAME = Pattern.compile("(?i)(https?|all|no)" + SUFFIX);
     private static final Pattern CREDENTIALS = Pattern.compile("([^/:]+:[^/]+)@");
 
     private ProxyVariables() {}
@@ -31,7 +32,7 @@ public final class ProxyVariables {
     static void bypass(Map<String, String> variables, String host) {
         var direct = read(variables, Outbound.NO_PROXY);
         // The star is valid only alone.
-        if (variables.keySet().stream().anyMatch(NAME.asMatchPredicate()) && !direct.equals("*")) {
+        if (variables.keySet().stream().anyMatch(ProxyVariables::isName) && !direct.equals("*")) {
             put(variables, Outbound.NO_PROXY,
                     Stream.concat(Stream.of(direct.split(",", -1)), Stream.of(host))
                             .filter(entry -> !entry.isEmpty())
@@ -45,9 +46,9 @@ public final class ProxyVariables {
     * spelling. If it sets only NO_PROXY, that adds to the pod's list.
     */
     static void reconcile(Map<String, String> merged, Map<String, String> pod, Map<String, String> task) {
-        var own = task.keySet().stream().filter(NAME.asMatchPredicate()).toList();
+        var own = task.keySet().stream().filter(ProxyVariables::isName).toList();
         if (!own.stream().allMatch(Outbound.NO_PROXY::equalsIgnoreCase)) {
-            merged.keySet().removeIf(name -> NAME.matcher(name).matches() && !own.contains(name));
+            merged.keySet().removeIf(name -> isName(name) && !own.contains(name));
         } else if (!own.isEmpty()) {
             put(merged, Outbound.NO_PROXY, read(task, Outbound.NO_PROXY));
             bypass(merged, read(pod, Outbound.NO_PROXY));
@@ -62,6 +63,12 @@ public final class ProxyVariables {
                         .results()
                         .forEach(match -> found.put(name, match.group(1))));
         return found;
+    }
+
+    /** The plain comparison comes first, because each variable of every step passes here. */
+    private static boolean isName(String name) {
+        return name.regionMatches(true, name.length() - SUFFIX.length(), SUFFIX, 0, SUFFIX.length())
+                && NAME.matcher(name).matches();
     }
 
     private static String read(Map<String, String> variables, String name) {

@@ -23,14 +23,15 @@ final class SessionProcess extends Process {
     }
 
     /** Null: this system cannot do it, or something is wrong with the arguments. The JDK then starts the process, or says what is wrong. */
-    static @Nullable SessionProcess start(List<String> command, Map<String, String> variables, Path directory) {
+    static @Nullable SessionProcess start(List<String> command, Map<String, String> variables, Path directory,
+            Path input) {
         var environment = new ArrayList<String>(variables.size());
         boolean valid = command.getFirst().startsWith("/") && command.stream().allMatch(word -> word.indexOf('\0') < 0);
         for (var variable : variables.entrySet()) {
             environment.add(variable.getKey() + "=" + variable.getValue());
             valid &= variable.getKey().indexOf('=') < 0 && environment.getLast().indexOf('\0') < 0;
         }
-        var child = valid && Glibc.AVAILABLE ? Glibc.spawn(command, environment, directory) : null;
+        var child = valid && Glibc.AVAILABLE ? Glibc.spawn(command, environment, directory, input) : null;
         return child == null ? null : new SessionProcess(child);
     }
 

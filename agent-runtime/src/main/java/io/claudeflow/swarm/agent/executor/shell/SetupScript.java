@@ -32,7 +32,8 @@ record SetupScript(String script, StepCommands commands) {
             throw failure(exit, own, file);
         }
         return new StepCommands.Launch(later.folder(), later.variables(), later.isolation(), later.sandboxed(),
-                later.offline(), later.bash(), later.path(), List.of(later.bash(), "-p", "-c", LOAD_EXPORTS, file));
+                later.offline(), later.bash(), later.path(), List.of(later.bash(), "-p", "-c", LOAD_EXPORTS, file),
+                null);
     }
 
     private SetupFailedException failure(StepCommands.Exit exit, StepCommands.Launch launch, String file) {

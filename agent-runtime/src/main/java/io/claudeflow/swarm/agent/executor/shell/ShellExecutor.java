@@ -25,6 +25,7 @@ public final class ShellExecutor implements StepExecutor {
     private final Vertx vertx;
     private final ShellConfig config;
     private final Sandbox sandbox;
+    private final SpareFolders spares = new SpareFolders();
     private volatile ScriptRuntime scriptRuntime;
 
     public ShellExecutor(Vertx vertx, ShellConfig config) {
@@ -59,7 +60,7 @@ public final class ShellExecutor implements StepExecutor {
         var context = vertx.getOrCreateContext();
         Promise<StepOutcome> outcome = Promise.promise();
         var commands = new StepCommands(request, listener);
-        var run = new ShellRun(new StepEnvironment.Shared(config, scriptRuntime, sandbox), request, commands);
+        var run = new ShellRun(new StepEnvironment.Shared(config, scriptRuntime, sandbox, spares), request, commands);
         Thread.ofVirtual().name("step-" + request.task() + "-" + request.attempt()).start(() -> {
             var ended = run(context, run, request);
             try {
@@ -73,7 +74,7 @@ public final class ShellExecutor implements StepExecutor {
 
     /** Creates the folder of one attempt of a conversation. Blocks. */
     public ModelShell open(StepRequest request, StepListener listener) throws IOException {
-        return new ModelShell(new StepEnvironment.Shared(config, scriptRuntime, sandbox), request, listener);
+        return new ModelShell(new StepEnvironment.Shared(config, scriptRuntime, sandbox, spares), request, listener);
     }
 
     private static StepOutcome run(Context context, ShellRun run, StepRequest request) {

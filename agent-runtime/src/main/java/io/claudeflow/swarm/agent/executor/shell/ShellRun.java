@@ -5,11 +5,14 @@ import io.claudeflow.swarm.agent.executor.Reuse;
 import io.claudeflow.swarm.agent.executor.StepOutcome;
 import io.claudeflow.swarm.agent.executor.StepRequest;
 import io.claudeflow.swarm.agent.result.InlineResult;
+import io.claudeflow.swarm.agent.workspace.ItemInputs;
 import io.claudeflow.swarm.agent.workspace.ProtectedFileException;
 import io.claudeflow.swarm.agent.workspace.RunFiles;
+import io.claudeflow.swarm.agent.workspace.StepItem;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.TextDecoder;
 import io.claudeflow.swarm.kit.time.AwakeClock;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.ExitMessage;
 import io.claudeflow.swarm.mesh.agent.TestFinding;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
@@ -21,10 +24,10 @@ import io.claudeflow.swarm.workspace.files.MergeConflictException;
 import io.claudeflow.swarm.workspace.files.WorkingCopy;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,11 @@ final class ShellRun {
     private final String script;
     /** Whether a set-up of this run has had the network, and so has filled the cache of downloads. */
     private boolean downloaded;
+    /** Null: the run has a folder of its own. */
+    private @Nullable ItemFolder itemFolder;
+    private @Nullable ItemInputs itemInputs;
+    /** Whether the script has run, and nothing can use its folder any more. */
+    private boolean leavesFolder;
 
     ShellRun(StepEnvironment.Shared shared, StepRequest request, StepCommands commands) {
         this.shared = shared;
@@ -50,7 +58,6 @@ final class ShellRun {
     }
 
     StepOutcome run() {
-        var config = shared.config();
         String bash;
         try {
             bash = shared.bash();
@@ -59,13 +66,58 @@ final class ShellRun {
         }
         try (files) {
             var checkpoint = request.inputs().checkpoint().restore();
-            return runInNewFolder(bash, checkpoint.orElse(null), false);
+            var ended = lookAtInputs();
+            return ended.isPresent() ? ended.get() : runInNewFolder(bash, checkpoint.orElse(null), false);
         } catch (IOException e) {
             return StepOutcome.notStarted("the last checkpoint could not be restored: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return StepOutcome.notStarted("the agent was interrupted");
         }
+    }
+
+    /** Returns an outcome if the step needs no folder, because it has a kept result or lacks its inputs. */
+    private Optional<StepOutcome> lookAtInputs() {
+        try {
+            var reused = Reuse.outcome(request);
+            if (reused.isEmpty() && files != null) {
+                itemInputs = installsNothing() ? ItemInputs.of(files) : null;
+            }
+            return reused;
+        } catch (SwarmException | IOException e) {
+            return Optional.of(withoutFiles(e));
+        }
+    }
+
+    private boolean installsNothing() {
+        return request.fields().setup() == null && request.fields().borrow() == null;
+    }
+
+    private StepOutcome withoutFiles(Exception cause) {
+        var message = String.valueOf(cause.getMessage());
+        if (cause instanceof MergeConflictException) {
+            var masked = request.mask().on(message);
+            return StepOutcome.notStarted(masked).as(StepOutcome.End.NO_ANSWER, masked);
+        }
+        return notStarted(cause instanceof IOException ? "its files could not be fetched: " + message : message);
+    }
+
+    /** An item gets the folder of an earlier item of its script, if one is free. */
+    private StepFolder takeFolder() throws IOException {
+        boolean isItem = files == null
+                ? installsNothing() && request.environment().containsKey(AgentVariables.ITEM)
+                : itemInputs != null;
+        if (!isItem) {
+            return shared.config().createFolder(request, script);
+        }
+        var key = new ItemFolder.Key(request.taskUid(), script, itemInputs == null ? null : itemInputs.key());
+        var spare = shared.spares().take(key);
+        if (spare != null && !spare.suits(itemInputs)) {
+            spare.remove();
+            spare = null;
+        }
+        itemFolder = spare == null ? new ItemFolder(key, shared.config().createFolder(request, script)) : spare;
+        return itemFolder.folder();
     }
 
     /**
@@ -78,16 +130,13 @@ final class ShellRun {
         var config = shared.config();
         StepFolder folder;
         try {
-            folder = config.createFolder(request, script);
+            folder = takeFolder();
         } catch (IOException e) {
             return StepOutcome.notStarted("no folder could be made for the step below " + config.workspace() + " ("
                     + e + "); check that the agent's workspace is there, writable and not full");
         }
         try {
-            if (checkpoint != null) {
-                Files.write(folder.checkpoint(), checkpoint.bytes());
-            }
-            var outcome = run(bash, folder, checkpoint != null, withholds);
+            var outcome = run(bash, folder, checkpoint, withholds);
             if (outcome.isPresent()) {
                 return outcome.get();
             }
@@ -120,30 +169,26 @@ final class ShellRun {
     }
 
     /** Returns nothing if the run has to begin again, with the set-up on the changed files. */
-    private Optional<StepOutcome> run(String bash, StepFolder folder, boolean resumes, boolean withholds)
-            throws SetupFailedException, InterruptedException {
+    private Optional<StepOutcome> run(String bash, StepFolder folder, @Nullable CheckpointData checkpoint,
+            boolean withholds)
+            throws IOException, InterruptedException {
         var program = new ArrayList<>(Shebang.command(script, bash));
         program.add(folder.script().toString());
 
-        WorkingCopy work;
+        WorkingCopy work = null;
+        StepItem item;
         try {
-            var reused = Reuse.outcome(request);
-            if (reused.isPresent()) {
-                return reused;
+            if (itemFolder != null) {
+                itemFolder.fill(itemInputs);
+            } else if (files != null) {
+                work = files.checkOut(folder.work().toRealPath(), request.inputs().borrowed());
             }
-            work = files == null ? null : checkOut(files, folder.work().toRealPath());
-            var item = files == null ? null : files.items().item();
-            if (item != null && item.onStandardInput()) {
-                program.addAll(0, List.of(bash, "-p", "-c", "exec \"$@\" <\"$0\"",
-                        new Folder(folder.root()).write("item", item.data()).toString()));
-            }
-        } catch (SwarmException e) {
-            return Optional.of(notStarted(String.valueOf(e.getMessage())));
-        } catch (MergeConflictException e) {
-            var message = request.mask().on(String.valueOf(e.getMessage()));
-            return Optional.of(StepOutcome.notStarted(message).as(StepOutcome.End.NO_ANSWER, message));
-        } catch (IOException e) {
-            return Optional.of(notStarted("its files could not be fetched: " + e.getMessage()));
+            item = files == null ? null : files.items().item();
+        } catch (SwarmException | IOException e) {
+            return Optional.of(withoutFiles(e));
+        }
+        if (checkpoint != null) {
+            Files.write(folder.checkpoint(), checkpoint.bytes());
         }
         if (script.contains("\r\n")) {
             commands.say(
@@ -151,13 +196,18 @@ final class ShellRun {
                             + " commands take it for a part of their last word");
         }
         try (var environment = new StepEnvironment(shared, request, folder, commands)) {
-            var launch = environment.prepare(work, resumes, withholds);
+            var launch = environment.prepare(work, checkpoint != null, withholds);
             if (environment.outdatedSource().isPresent() && !downloaded) {
                 downloaded = true;
                 return Optional.empty();
             }
+            if (item != null && item.onStandardInput()) {
+                // The agent opens this file outside the sandbox, so it is written after the set-up, and replaces any link of its name.
+                launch = launch.reading(new Folder(folder.root()).write("item", item.data()));
+            }
             var outcome = execute(program, environment, work, launch);
-            return Optional.of(outcome.end() == StepOutcome.End.SUCCEEDED && files != null && work != null
+            leavesFolder = commands.stopped() == null && !commands.hasLostProcess();
+            return Optional.of(outcome.end() == StepOutcome.End.SUCCEEDED && files != null
                     ? stored(outcome, files, work)
                     : outcome);
         } catch (SetupFailedException e) {
@@ -169,12 +219,6 @@ final class ShellRun {
         }
     }
 
-    private WorkingCopy checkOut(RunFiles inputs, Path work) throws IOException {
-        return request.fields().setup() == null && request.fields().borrow() == null
-                ? inputs.items().checkOut(inputs, work)
-                : inputs.checkOut(work, request.inputs().borrowed());
-    }
-
     private StepOutcome execute(List<String> program, StepEnvironment environment, @Nullable WorkingCopy work,
             StepCommands.Launch launch) throws IOException, InterruptedException {
         var step = files != null && files.workspace().hasFiles() ? files.step() : "";
@@ -182,9 +226,9 @@ final class ShellRun {
             return new CheckRun(request, files, commands, environment, launch).run(program, work,
                     exit -> outcome(exit, launch));
         }
-        try (var lock = environment.lock()) {
-            var _ = step.startsWith(StepKey.CANDIDATE) && !launch.isolation().hasOwnLoopback()
-                    && lock.acquire(MachineLock.Mode.PRESENT, () -> false);
+        boolean sharesPorts = step.startsWith(StepKey.CANDIDATE) && !launch.isolation().hasOwnLoopback();
+        try (var lock = sharesPorts ? environment.lock() : null) {
+            var _ = lock != null && lock.acquire(MachineLock.Mode.PRESENT, () -> false);
             var exit = commands.run(launch, "script", program, null);
             environment.warnOfEditsOutside();
             environment.outdatedSource().map(CheckRun::outdatedBuild).ifPresent(commands.listener().output()::warn);
@@ -214,10 +258,11 @@ final class ShellRun {
     }
 
     /** A step succeeds only when its artifacts are stored. */
-    private StepOutcome stored(StepOutcome succeeded, RunFiles store, WorkingCopy work) {
+    private StepOutcome stored(StepOutcome succeeded, RunFiles store, @Nullable WorkingCopy work) {
         try {
-            store.store(work, request.fields().protect());
-            store.items().release(store, work);
+            store.store(itemFolder != null && itemInputs != null
+                    ? itemFolder.workingCopy(itemInputs)
+                    : Objects.requireNonNull(work), request.fields().protect());
             return succeeded;
         } catch (ProtectedFileException e) {
             return succeeded.as(StepOutcome.End.NO_ANSWER, request.mask().on(String.valueOf(e.getMessage())));
@@ -265,9 +310,24 @@ final class ShellRun {
 
     private void remove(StepFolder folder) {
         try {
-            shared.config().removeFolder(request, folder);
+            if (itemFolder == null) {
+                shared.config().removeFolder(request, folder);
+            } else if (leavesFolder && renew(itemFolder)) {
+                shared.spares().keep(itemFolder);
+            } else {
+                itemFolder.remove();
+            }
         } catch (IOException e) {
             commands.say("the step's folder " + folder.root() + " could not be removed: " + e);
+        }
+    }
+
+    private boolean renew(ItemFolder folder) {
+        try {
+            return folder.renew(request, itemInputs);
+        } catch (IOException e) {
+            commands.say("the next item unpacks the inputs again: " + e);
+            return false;
         }
     }
 }

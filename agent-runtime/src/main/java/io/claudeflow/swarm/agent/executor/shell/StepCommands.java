@@ -12,6 +12,7 @@ import io.claudeflow.swarm.sandbox.StepFolder;
 import io.claudeflow.swarm.workspace.environment.NetworkNeed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ final class StepCommands {
     private volatile @Nullable StepProcesses processes;
     private volatile boolean killed;
     private @Nullable Long firstStart;
+    private boolean hasLostProcess;
 
     /** Why a command is stopped. */
     record Stop(StepOutcome.End end, String reason, Duration grace) {}
@@ -69,9 +71,14 @@ final class StepCommands {
      * @param offline whether the sandbox closes the network
      * @param path the agent's own PATH
      * @param prefix the words before each program, which run inside the sandbox
+     * @param input the file on each program's standard input; null: there is none
      */
     record Launch(StepFolder folder, Map<String, String> variables, Isolation isolation, boolean sandboxed,
-            boolean offline, String bash, String path, List<String> prefix) {
+            boolean offline, String bash, String path, List<String> prefix, @Nullable Path input) {
+        Launch reading(Path file) {
+            return new Launch(folder, variables, isolation, sandboxed, offline, bash, path, prefix, file);
+        }
+
         /** The line of a failed command's output which shows that it needs the network. Empty if it has the network. */
         Optional<String> networkNeed(Exit exit) {
             return offline && !exit.succeeded() ? NetworkNeed.shownBy(exit.output().excerpt()) : Optional.empty();
@@ -99,6 +106,11 @@ final class StepCommands {
     @Nullable
     Stop stopped() {
         return stop.getNow(null);
+    }
+
+    /** Whether a process has outlived its command, so that it may still write to the step's folder. */
+    boolean hasLostProcess() {
+        return hasLostProcess;
     }
 
     /** Returns that outcome of a failure, unless the step was stopped, which may have caused the failure. */
@@ -157,6 +169,7 @@ final class StepCommands {
         int strays = started.killAll() - launch.isolation().ownProcesses();
         int exit = process.waitFor();
         if (!out.await(LAST_OUTPUT) | !err.await(LAST_OUTPUT)) {
+            hasLostProcess = true;
             listener.output()
                     .warn("a process outside the step still holds its output; what that writes after the end of the "
                             + name + " is lost");

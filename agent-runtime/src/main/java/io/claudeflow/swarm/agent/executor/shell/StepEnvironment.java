@@ -51,7 +51,7 @@ final class StepEnvironment implements Closeable {
     private Optional<String> outdatedSource = Optional.empty();
 
     /** What all steps of an agent share. */
-    record Shared(ShellConfig config, ScriptRuntime runtime, Sandbox sandbox) {
+    record Shared(ShellConfig config, ScriptRuntime runtime, Sandbox sandbox, SpareFolders spares) {
         String bash() throws IOException {
             return runtime.bash()
                     .or(() -> Executables.find("bash", config.path()))
@@ -156,7 +156,7 @@ final class StepEnvironment implements Closeable {
         boolean offline = sandboxed && network == Network.CLOSED;
         return new StepCommands.Launch(folder,
                 isolation.variables(offline ? OfflineSettings.addedTo(variables) : variables), isolation, sandboxed,
-                offline, shared.bash(), shared.config().path(), List.of());
+                offline, shared.bash(), shared.config().path(), List.of(), null);
     }
 
     @Override

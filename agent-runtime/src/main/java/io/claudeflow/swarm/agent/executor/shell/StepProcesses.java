@@ -5,7 +5,7 @@ import io.claudeflow.swarm.kit.retry.Backoff;
 import io.claudeflow.swarm.sandbox.Executables;
 import io.claudeflow.swarm.sandbox.Landlock;
 import io.claudeflow.swarm.sandbox.PodSandbox;
-import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -27,15 +28,19 @@ import java.util.stream.Stream;
  */
 final class StepProcesses {
     private static final Path PROC = Path.of("/proc");
+    private static final Path NO_INPUT = Path.of("/dev/null");
     private static final boolean LINUX = Files.isReadable(PROC.resolve("self/environ"));
     /** The main processes of all steps in this JVM, which no step needs to examine. */
     private static final Set<Long> MAINS = ConcurrentHashMap.newKeySet();
     /** Up to this number, process IDs are checked one by one, which is quicker than listing all processes. */
-    private static final int FEW = 64;
+    private static final int FEW = 512;
     private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(200);
     /** How often {@link #killAll} looks for processes that were started while others were killed. */
     private static final int ROUNDS = 20;
+    private static final Duration EXEC_POLL_INTERVAL = Duration.ofMillis(1);
+    private static final int MAX_EXEC_POLLS = 400;
+    private static final int LOAD_BYTES = 128;
     private static final int THREADS = 17;
     private static final int VSIZE = 20;
     private static final int STARTCODE = 23;
@@ -69,7 +74,8 @@ final class StepProcesses {
     static StepProcesses start(List<String> command, StepCommands.Launch launch, boolean input) throws IOException {
         var variables = launch.variables();
         var folder = launch.folder();
-        var direct = input ? null : SessionProcess.start(command, variables, folder.work());
+        var source = Objects.requireNonNullElse(launch.input(), NO_INPUT);
+        var direct = input ? null : SessionProcess.start(command, variables, folder.work(), source);
         if (direct != null) {
             return new StepProcesses(direct, true, launch);
         }
@@ -77,7 +83,7 @@ final class StepProcesses {
         var builder = new ProcessBuilder(Stream.concat(setsid.stream(), command.stream()).toList())
                 .directory(folder.work().toFile())
                 .redirectInput(
-                        input ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.from(new File("/dev/null")));
+                        input ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.from(source.toFile()));
         builder.environment().clear();
         builder.environment().putAll(variables);
         return new StepProcesses(builder.start(), !setsid.isEmpty(), launch);
@@ -189,7 +195,9 @@ final class StepProcesses {
     private List<Long> newest(long last) {
         var alive = new ArrayList<Long>();
         for (long pid = main.pid() + 1; pid <= last; pid++) {
-            if (Posix.exists(pid)) {
+            // A process can only begin a session, not join one. So an older session, or that of another step, has none of this step's processes.
+            long session = Posix.session(pid);
+            if (ownGroup ? session == main.pid() || session > main.pid() && !MAINS.contains(session) : session >= 0) {
                 alive.add(pid);
             }
         }
@@ -198,8 +206,11 @@ final class StepProcesses {
 
     /** The process ID that the kernel assigned last. */
     private static long lastNumber() throws IOException {
-        var load = Files.readString(PROC.resolve("loadavg")).strip();
-        return Long.parseLong(load.substring(load.lastIndexOf(' ') + 1));
+        try (var in = new FileInputStream("/proc/loadavg")) {
+            var line = new byte[LOAD_BYTES];
+            var load = new String(line, 0, in.read(line), StandardCharsets.US_ASCII).strip();
+            return Long.parseLong(load.substring(load.lastIndexOf(' ') + 1));
+        }
     }
 
     private boolean isInGroup(ProcessHandle process) {
@@ -255,11 +266,11 @@ final class StepProcesses {
     private static byte[] environment(Path process) throws IOException {
         var environment = Files.readAllBytes(process.resolve("environ"));
         boolean loading = true;
-        for (int round = 0; environment.length == 0 && loading && round < ROUNDS; round++) {
+        for (int round = 0; environment.length == 0 && loading && round < MAX_EXEC_POLLS; round++) {
             var fields = stat(process);
             loading = fields[STARTCODE].equals("0") && !fields[VSIZE].equals("0");
             if (loading) {
-                LockSupport.parkNanos(MIN_POLL_INTERVAL.toNanos());
+                LockSupport.parkNanos(EXEC_POLL_INTERVAL.toNanos());
             }
             environment = Files.readAllBytes(process.resolve("environ"));
         }

@@ -8,6 +8,9 @@
  * {@code $SWARM_RESULT_FILE}; a line {@code ::progress 40 some words} on standard output reports progress (0 to 100) and is not part of the
  * result; and the command {@code swarm-agent}, first on the PATH, calls the agent's script API.
  *
+ * <p>The items of a script without a set-up take over each other's folders, each under a new path and without the changes of the items before it
+ * ({@link io.claudeflow.swarm.agent.executor.shell.ItemFolder}).
+ *
  * <p>Where the pod has no root file system of its own, each script runs in a mount namespace that shows the pod's volumes at their absolute
  * paths and otherwise the machine's own files ({@link io.claudeflow.swarm.sandbox.Isolation}). This is no sandbox. There is no
  * PID namespace, so that process groups and markers identify a step's processes in the same way as without isolation.

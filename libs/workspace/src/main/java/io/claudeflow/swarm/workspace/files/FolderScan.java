@@ -13,9 +13,11 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -46,6 +48,7 @@ public final class FolderScan {
     private final long settledBefore = TimeUnit.MILLISECONDS.toNanos(Instant.now().minus(CLOCK_TICK).toEpochMilli());
     private final Map<String, Stamp> folders = new HashMap<>();
     private final Filter filter;
+    private final NavigableSet<String> only;
     private final Map<String, Stamp> stamps = new LinkedHashMap<>();
     private final NavigableSet<String> leftOut = new TreeSet<>();
     private final Set<String> emptyFolders = new TreeSet<>();
@@ -94,7 +97,7 @@ public final class FolderScan {
             return value instanceof FileTime time ? time.to(TimeUnit.NANOSECONDS) : ((Number) value).longValue();
         }
 
-        private boolean isFolder() {
+        boolean isFolder() {
             return (mode & TYPE) == 0040000;
         }
 
@@ -105,20 +108,34 @@ public final class FolderScan {
 
     private record Rules(String prefix, Ignored kind, IgnoreNode patterns) {}
 
-    private FolderScan(Path root, Filter filter) {
+    private FolderScan(Path root, NavigableSet<String> only, Filter filter) {
+        this.only = only;
         this.root = root;
         this.filter = filter;
     }
 
     /** @param start empty, or a folder below the root with a slash at its end, which is listed even if it is ignored */
     public static FolderScan of(Path root, String start, Filter filter) throws IOException {
-        var scan = new FolderScan(root, filter);
+        var scan = new FolderScan(root, Collections.emptyNavigableSet(), filter);
         var rules = List.of(USUAL);
         for (int end = 0; end < start.length(); end = start.indexOf('/', end) + 1) {
             rules = scan.withRulesOf(start.substring(0, end), rules);
         }
         Optional.ofNullable(Stamp.of(root.resolve(start))).ifPresent(stamp -> scan.folders.put(start, stamp));
         scan.visit(start, rules, Ignored.NO);
+        return scan;
+    }
+
+    /**
+     * Lists only these files and folders, and does not look at their neighbours.
+     *
+     * @param only none of them is inside another one, or ends with a slash
+     */
+    static FolderScan ofPaths(Path root, NavigableSet<String> only, Filter filter) throws IOException {
+        var scan = new FolderScan(root, only, filter);
+        if (!only.isEmpty()) {
+            scan.visit("", List.of(USUAL), Ignored.NO);
+        }
         return scan;
     }
 
@@ -173,10 +190,6 @@ public final class FolderScan {
         return stamps;
     }
 
-    Map<String, Stamp> folders() {
-        return folders;
-    }
-
     public NavigableSet<String> leftOut() {
         return leftOut;
     }
@@ -187,8 +200,13 @@ public final class FolderScan {
 
     private void visit(String prefix, List<Rules> inherited, Ignored above) throws IOException {
         var rules = withRulesOf(prefix, inherited);
-        try (var children = Files.newDirectoryStream(root.resolve(prefix))) {
-            for (var child : children) {
+        var chosen = new LinkedHashSet<Path>();
+        for (var path = only.ceiling(prefix); path != null && path.startsWith(prefix); path = only.higher(path)) {
+            int end = path.indexOf('/', prefix.length());
+            chosen.add(root.resolve(end < 0 ? path : path.substring(0, end)));
+        }
+        try (var all = chosen.isEmpty() ? Files.newDirectoryStream(root.resolve(prefix)) : null) {
+            for (var child : all == null ? chosen : all) {
                 var name = String.valueOf(child.getFileName());
                 var stamp = Stamp.of(child);
                 var path = prefix + name;

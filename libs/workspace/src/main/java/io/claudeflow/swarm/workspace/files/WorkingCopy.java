@@ -33,6 +33,7 @@ public final class WorkingCopy {
     private @Nullable FolderScan lastScan;
     private Set<Path> lastTracked = Set.of();
     private @Nullable FileTimes times;
+    private @Nullable NavigableSet<String> touched;
 
     /**
      * The state of the folder.
@@ -55,12 +56,18 @@ public final class WorkingCopy {
         folder.fill(base, times);
     }
 
-    /** For a folder that has the files already. */
-    public WorkingCopy(Folder folder, NavigableMap<String, FileVersion> base, State now) {
+    /**
+     * For a folder in which a script has run, and of which only some paths can have changed. Its state has only these.
+     *
+     * @param initial the files that were at and below these paths
+     * @param touched null: all paths
+     */
+    WorkingCopy(Folder folder, NavigableMap<String, FileVersion> base, Map<String, FolderScan.Stamp> initial,
+            @Nullable NavigableSet<String> touched) {
         this.folder = folder;
         this.base = base;
-        initial.putAll(now.stamps());
-        given.addAll(base.navigableKeySet());
+        this.initial.putAll(initial);
+        this.touched = touched;
     }
 
     public Folder folder() {
@@ -182,7 +189,7 @@ public final class WorkingCopy {
 
     private FolderScan scan(Set<Path> tracked) throws IOException {
         var further = tracked.stream().map(Path::toString).collect(Collectors.toCollection(TreeSet::new));
-        return FolderScan.of(folder.root(), "", new FolderScan.Filter() {
+        var filter = new FolderScan.Filter() {
             @Override
             public boolean includes(String path, FolderScan.Ignored ignored) {
                 return !ignored.excludes() && !isInstalled(path)
@@ -194,7 +201,10 @@ public final class WorkingCopy {
             public boolean tracks(String file) {
                 return initial.containsKey(file) || base.containsKey(file);
             }
-        });
+        };
+        return touched == null
+                ? FolderScan.of(folder.root(), "", filter)
+                : FolderScan.ofPaths(folder.root(), touched, filter);
     }
 
     /** Their new versions are read from the folder. The old version of a deleted artifact is empty. */
