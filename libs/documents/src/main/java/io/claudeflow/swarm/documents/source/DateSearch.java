@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,30 +27,39 @@ final class DateSearch {
     private static final String NAME = "(?<name>[\\p{L}\\p{M}]{3,20}+)";
     private static final String YEAR = "(?:" + GAP
             + "(?:del? )?(?<year>\\d{4}|(?<!\\s\\s)\\d\\d(?!,? \\d{4}\\b| \\p{L}{3}\\b))" + END + ")?";
-    private static final Pattern NUMERIC = pattern(
-            "(\\d{1,4}+) ?([-./–‐‑−\u00ad]| (?=\\d\\d \\d{4})) ?(\\d\\d?) ?\\2 ?(\\d{4}|\\d\\d?)" + END_OR_TIME);
-    private static final Pattern YEAR_FIRST = pattern(
-            "(\\d{4})(?: ?[年년] ?|(?=\\d{4}(?!\\d)))(\\d\\d?+)(?: ?[月월] ?)?(\\d\\d?)[日일]?" + END);
-    private static final Pattern WITHOUT_YEAR = pattern("(\\d\\d?)(/|\\.(?=\\d\\d?\\.))(\\d\\d?)(?!\\d|[.,/]\\d)");
+    private static final DateForm NUMERIC = DateForm.of(
+            "(\\d{1,4}+) ?([-./–‐‑−\u00ad]| (?=\\d\\d \\d{4})) ?(\\d\\d?) ?\\2 ?(\\d{4}|\\d\\d?)" + END_OR_TIME,
+            (text, digits, end) -> digits <= 4 && DateForm.mayHaveNumbers(text, end, 2));
+    private static final DateForm YEAR_FIRST = DateForm.of(
+            "(\\d{4})(?: ?[年년] ?|(?=\\d{4}(?!\\d)))(\\d\\d?+)(?: ?[月월] ?)?(\\d\\d?)[日일]?" + END,
+            (_, digits, _) -> digits == 4 || digits == 8);
+    private static final DateForm WITHOUT_YEAR = DateForm.of("(\\d\\d?)(/|\\.(?=\\d\\d?\\.))(\\d\\d?)(?!\\d|[.,/]\\d)",
+            (text, digits, end) -> digits <= 2 && "/.".indexOf(Characters.at(text, end)) >= 0);
     /** Austrian statements write 19.03 for a day. It may as well be an amount or a time, so it shows no order. */
-    private static final Pattern WITHOUT_LAST_DOT = pattern("(\\d\\d)(\\.)(\\d\\d)(?=\\h+\\p{L})");
-    private static final Pattern DAY_AND_NAME = pattern(DAY + GAP + "(?:de |d['’]|of |day of )?" + NAME + YEAR);
-    private static final Pattern NAME_AND_DAY = pattern(NAME + GAP + DAY + "(?!\\d|[.,:]\\d{1,3}\\b)" + YEAR);
-    private static final Pattern YEAR_AND_NAME = pattern(
-            "(?<year>\\d{4})" + GAP + "(?:m\\. )?" + NAME + GAP + DAY + END + "(?!,? \\d{4})");
-    private static final Pattern NAME_AND_YEAR = pattern(
-            NAME + GAP + "(?<year>(?:19|20)\\d\\d|(?<=['’])\\d\\d)" + END);
-    private static final List<Pattern> MONTH_IN_DIGITS = List.of(
-            pattern("(?<month>0[1-9]|1[0-2])[/.](?<year>(?:19|20)\\d\\d)(?![-/]?\\w|[.,:]\\d)"),
-            pattern("(?<year>(?:19|20)\\d\\d)[-/](?<month>0[1-9]|1[0-2])(?![-/]?\\w|[.,:]\\d)"));
+    private static final DateForm WITHOUT_LAST_DOT = DateForm.of("(\\d\\d)(\\.)(\\d\\d)(?=\\h+\\p{L})",
+            (text, digits, end) -> digits == 2 && Characters.at(text, end) == '.');
+    private static final DateForm DAY_AND_NAME = DateForm.of(DAY + GAP + "(?:de |d['’]|of |day of )?" + NAME + YEAR,
+            (text, digits, end) -> digits <= 2 && DateForm.mayHaveName(text, end));
+    private static final DateForm NAME_AND_DAY = DateForm.ofNameFirst(NAME + GAP + DAY + "(?!\\d|[.,:]\\d{1,3}\\b)" + YEAR,
+            (_, digits, _) -> digits <= 2);
+    private static final DateForm YEAR_AND_NAME = DateForm.of(
+            "(?<year>\\d{4})" + GAP + "(?:m\\. )?" + NAME + GAP + DAY + END + "(?!,? \\d{4})",
+            (text, digits, end) -> digits == 4 && DateForm.mayHaveName(text, end));
+    private static final DateForm NAME_AND_YEAR = DateForm.ofNameFirst(
+            NAME + GAP + "(?<year>(?:19|20)\\d\\d|(?<=['’])\\d\\d)" + END,
+            (text, digits, end) -> digits == 4 || digits == 2 && "'’".indexOf(Characters.at(text, end - 3)) >= 0);
+    private static final List<DateForm> MONTH_IN_DIGITS = List.of(
+            DateForm.of("(?<month>0[1-9]|1[0-2])[/.](?<year>(?:19|20)\\d\\d)(?![-/]?\\w|[.,:]\\d)",
+                    (text, digits, end) -> digits == 2 && "/.".indexOf(Characters.at(text, end)) >= 0),
+            DateForm.of("(?<year>(?:19|20)\\d\\d)[-/](?<month>0[1-9]|1[0-2])(?![-/]?\\w|[.,:]\\d)",
+                    (_, digits, _) -> digits == 4));
     private static final Pattern NEXT_NAME = Pattern.compile("\\h\\p{Lu}\\p{L}*+");
-    private static final Pattern TIME = pattern(
+    private static final Pattern TIME = DateForm.pattern(
             "\\D{1,8}([01]?\\d|2[0-3])[:h]([0-5]\\d)(?::\\d\\d)?(?:\\h?([ap])\\.?m\\b)?");
     private static final int MONTHS = 12;
     private static final int DAYS = 31;
     private static final int LEAP_YEAR = 2000;
     private static final int YEAR_DIGITS = 4;
-    private static final int MAX_NAME_AND_GAP = 24;
     private static final int MIDDLE_OF_MONTH = 15;
     /** Two digits before so many different names are the year of a table's rows. */
     private static final int NAMES_AFTER_A_YEAR = 3;
@@ -73,36 +81,7 @@ final class DateSearch {
         this.hits = hits;
         wantedYears = Stream.concat(hits.wanted(Term.Day.class).map(day -> day.date().getYear()),
                 hits.wanted(Term.Minute.class).map(minute -> minute.time().getYear())).collect(Collectors.toSet());
-        file.forEach(section -> scan(NUMERIC, section, this::learn));
-    }
-
-    private static Pattern pattern(String expression) {
-        return Pattern.compile(expression, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
-    }
-
-    /** Tries the pattern at each number, or at the word before it if the pattern begins with a name. */
-    private static void scan(Pattern pattern, Section section, Consumer<Matcher> each) {
-        var text = section.text;
-        var matcher = pattern.matcher(text);
-        boolean nameFirst = pattern.pattern().startsWith(NAME);
-        var starts = section.numberStarts();
-        for (int at = starts.nextSetBit(0); at >= 0; at = starts.nextSetBit(at + 1)) {
-            if (matcher.region(nameFirst ? startOfWordBefore(text, at) : at, text.length()).lookingAt()) {
-                each.accept(matcher);
-            }
-        }
-    }
-
-    private static int startOfWordBefore(String text, int offset) {
-        int least = Math.max(0, offset - MAX_NAME_AND_GAP);
-        int at = offset;
-        while (at > least && !Characters.isSignificant(text.charAt(at - 1))) {
-            at--;
-        }
-        while (at > least && Characters.isSignificant(text.charAt(at - 1))) {
-            at--;
-        }
-        return at;
+        file.forEach(section -> NUMERIC.scan(section, this::learn));
     }
 
     private void learn(Matcher date) {
@@ -116,7 +95,7 @@ final class DateSearch {
     /** Finds the dates that have a year, and returns the characters that belong to them. */
     BitSet findComplete(Section section) {
         var taken = new BitSet();
-        scan(NUMERIC, section, date -> {
+        NUMERIC.scan(section, date -> {
             if (!taken.get(date.start())) {
                 var readings = numeric(date).toList();
                 take(readings, date, taken);
@@ -124,7 +103,7 @@ final class DateSearch {
             }
         });
         // Eight digits may just as well be a number, so they are not taken.
-        scan(YEAR_FIRST, section, date -> dates(years(date.group(1)), Integer.parseInt(date.group(2)), date.group(3))
+        YEAR_FIRST.scan(section, date -> dates(years(date.group(1)), Integer.parseInt(date.group(2)), date.group(3))
                 .forEach(day -> {
                     // Eight digits may be the number of an invoice.
                     if (!date.group().chars().allMatch(Character::isDigit)) {
@@ -132,8 +111,8 @@ final class DateSearch {
                     }
                     offer(day, false, section, date);
                 }));
-        for (var pattern : List.of(DAY_AND_NAME, NAME_AND_DAY, YEAR_AND_NAME)) {
-            scan(pattern, section, date -> {
+        for (var form : List.of(DAY_AND_NAME, NAME_AND_DAY, YEAR_AND_NAME)) {
+            form.scan(section, date -> {
                 var year = date.group("year");
                 if (year != null && !taken.get(date.start()) && !isBetweenTwoDates(date, section)) {
                     offerNamed(named(date, years(year), mayBeWanted(year, date.group("day"))).toList(), section, date,
@@ -149,9 +128,9 @@ final class DateSearch {
 
     /** A statement may name only its month, as in "January 2024", "Jan '24", "01/2024" or "2024-01". */
     private void findMonths(Section section, BitSet taken) {
-        scan(NAME_AND_YEAR, section, month -> MonthNames.of(month.group("name"), false)
+        NAME_AND_YEAR.scan(section, month -> MonthNames.of(month.group("name"), false)
                 .forEach(number -> addMonth(number, section, month, taken)));
-        MONTH_IN_DIGITS.forEach(pattern -> scan(pattern, section, month -> {
+        MONTH_IN_DIGITS.forEach(form -> form.scan(section, month -> {
             // After a letter or a separator, it is a part of a code such as INV-2024-01.
             if (month.start() == 0 || !Characters.isSignificant(section.text.charAt(month.start() - 1))
                     && "-/".indexOf(section.text.charAt(month.start() - 1)) < 0) {
@@ -174,26 +153,26 @@ final class DateSearch {
         if (wantedYears.isEmpty() || periods.getFirst().isEmpty()) {
             return;
         }
-        scan(WITHOUT_YEAR, section, date -> {
+        WITHOUT_YEAR.scan(section, date -> {
             if (date.group().length() == "31/12".length() && !taken.get(date.start())) {
                 learn(date);
             }
         });
-        scan(WITHOUT_YEAR, section, date -> {
+        WITHOUT_YEAR.scan(section, date -> {
             // "1/2" is more often the number of a page.
             if (date.group().length() > "1/2".length() && !taken.get(date.start())) {
                 ordered(date, wantedYears).filter(this::fitsPeriod)
                         .forEach(day -> offer(day, isOpen(date), section, date));
             }
         });
-        scan(WITHOUT_LAST_DOT, section, date -> {
+        WITHOUT_LAST_DOT.scan(section, date -> {
             if (!taken.get(date.start())) {
                 ordered(date, wantedYears).filter(this::fitsPeriod)
                         .forEach(day -> offer(day, isOpen(date), section, date));
             }
         });
-        for (var pattern : List.of(DAY_AND_NAME, NAME_AND_DAY)) {
-            scan(pattern, section, date -> {
+        for (var form : List.of(DAY_AND_NAME, NAME_AND_DAY)) {
+            form.scan(section, date -> {
                 if (!taken.get(date.start("name")) && !taken.get(date.start("day"))
                         && !date.group().matches(".*['’]\\d\\d")) {
                     named(date, wantedYears, false).filter(this::fitsPeriod)
@@ -208,7 +187,7 @@ final class DateSearch {
         if (date.group("year").length() == YEAR_DIGITS || date.start() != date.start("day")) {
             return false;
         }
-        var before = section.text.substring(startOfWordBefore(section.text, date.start()), date.start());
+        var before = section.text.substring(DateForm.startOfWordBefore(section.text, date.start()), date.start());
         var months = MonthNames.of(date.group("name"), false);
         return MonthNames.of(before.replaceFirst("\\.? $", ""), false)
                 .stream()

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.source;
 
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.claudeflow.swarm.documents.InvoiceData;
@@ -7,7 +8,6 @@ import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.source.AnswerValues.Value;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,32 +47,48 @@ final class InvoiceLookup {
         }
     }
 
+    private final List<Value> values;
+    private final List<Section> pages;
+    private final List<Section> data = new ArrayList<>();
     private final Hits hits;
-    /** For each kind, the first main value that is neither on the pages nor in the answer. */
-    private final Map<Kind, MainValue> differences = new EnumMap<>(Kind.class);
+    private @Nullable Map<Kind, MainValue> differences;
 
     InvoiceLookup(List<Value> values, List<Passage> passages, List<Section> pages) {
-        var data = new ArrayList<Section>();
+        this.values = values;
+        this.pages = pages;
         passages.stream()
                 .filter(InvoiceData::isIn)
                 .forEach(passage -> data.add(new Section(data.size(),
-                        new Passage(passage.file(), 0, CODE.matcher(passage.text()).replaceAll(""), false), "",
+                        new Passage(passage.file(), 0, withoutCodes(passage.text()), false), "",
                         false)));
-        if (data.isEmpty()) {
-            hits = new Hits();
-            return;
-        }
         // The XML of a credit note has positive amounts where its pages have negative ones.
-        hits = Lookup.search(values.stream().map(Value::withAnySign).toList(), data);
-        var answered = values.stream().flatMap(value -> value.anySign().stream()).collect(Collectors.toSet());
-        var main = data.stream()
-                .flatMap(section -> mainValues(section.passage).stream())
-                .filter(one -> one.terms().stream().noneMatch(answered::contains))
-                .toList();
-        var onPages = Lookup.search(main.stream().map(one -> one.value().withAnySign()).toList(), pages);
-        main.stream()
-                .filter(one -> onPages.count(one.value().anySign()) == 0)
-                .forEach(one -> differences.putIfAbsent(one.kind(), one));
+        hits = data.isEmpty() ? new Hits() : Lookup.search(values.stream().map(Value::withAnySign).toList(), data);
+    }
+
+    private static String withoutCodes(String text) {
+        var lines = text.split("\n", -1);
+        for (int at = 0; at < lines.length; at++) {
+            if (lines[at].contains("Code") || lines[at].contains("LineID")) {
+                lines[at] = CODE.matcher(lines[at]).replaceAll("");
+            }
+        }
+        return String.join("\n", lines);
+    }
+
+    /** For each kind, the first main value that is neither on the pages nor in the answer. It takes a further search, which most answers do not need. */
+    private Map<Kind, MainValue> differences() {
+        if (differences == null) {
+            var answered = values.stream().flatMap(value -> value.anySign().stream()).collect(Collectors.toSet());
+            var main = data.stream()
+                    .flatMap(section -> mainValues(section.passage).stream())
+                    .filter(one -> one.terms().stream().noneMatch(answered::contains))
+                    .toList();
+            var onPages = Lookup.search(main.stream().map(one -> one.value().withAnySign()).toList(), pages);
+            differences = main.stream()
+                    .filter(one -> onPages.count(one.value().anySign()) == 0)
+                    .collect(Collectors.toMap(MainValue::kind, one -> one, (first, _) -> first));
+        }
+        return differences;
     }
 
     private static List<MainValue> mainValues(Passage data) {
@@ -109,10 +125,10 @@ final class InvoiceLookup {
 
     /** Returns why a value that is on the pages is to check. */
     Optional<String> doubt(Value value) {
-        if (differences.isEmpty() || hits.count(value.anySign()) > 0) {
+        if (data.isEmpty() || hits.count(value.anySign()) > 0) {
             return Optional.empty();
         }
-        return kinds(value).flatMap(kind -> Stream.ofNullable(differences.get(kind)))
+        return kinds(value).flatMap(kind -> Stream.ofNullable(differences().get(kind)))
                 .findFirst()
                 .map(other -> "it is not in " + other.file() + ", which prevails over the pages and has "
                         + other.text());

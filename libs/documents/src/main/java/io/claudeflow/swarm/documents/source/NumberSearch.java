@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.source;
 
+import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.util.BitSet;
 import java.util.Currency;
@@ -17,12 +18,16 @@ final class NumberSearch {
     private static final int CLEAR_RATIO = 4;
     private static final int GROUP_DIGITS = 3;
     private static final int MAX_UNIT_LETTERS = 6;
+    /** With more wanted numbers, most lines have one of them. */
+    private static final int MAX_FILTERS = 32;
     private static final Set<String> CURRENCIES = Stream
             .concat(Currency.getAvailableCurrencies().stream().map(Currency::getCurrencyCode),
                     Stream.of("Rs", "Rp", "RM", "kr", "Fr"))
             .collect(Collectors.toUnmodifiableSet());
 
     private final Hits hits;
+    /** Only a line that has one of these among its digits is searched. Null: all lines are. */
+    private final @Nullable List<String> wantedDigits;
     private final Map<Notation, Integer> evidence = new EnumMap<>(Notation.class);
     private boolean groupsWithPunctuation;
 
@@ -32,6 +37,8 @@ final class NumberSearch {
 
     NumberSearch(List<Section> file, Hits hits) {
         this.hits = hits;
+        var digits = hits.wanted(Term.class).flatMap(NumberSearch::digits).distinct().limit(MAX_FILTERS + 1).toList();
+        wantedDigits = hits.wantsAll() || digits.size() > MAX_FILTERS ? null : digits;
         for (var section : file) {
             if (!section.numeric) {
                 numerals(section.text, 0, section.text.length(), false,
@@ -67,11 +74,59 @@ final class NumberSearch {
     /** @param completeDates the characters that belong to dates with a year */
     void run(Section section, BitSet completeDates) {
         var text = section.text;
-        var dates = TimeParts.and(completeDates, text);
-        int from = dates.nextClearBit(0);
-        while (from < text.length()) {
-            int date = dates.nextSetBit(from);
-            int to = date < 0 ? text.length() : date;
+        var dates = (BitSet) completeDates.clone();
+        if (wantedDigits == null) {
+            search(section, dates, 0, text.length());
+            return;
+        }
+        for (int start = 0, end; start < text.length(); start = end + 1) {
+            int lineBreak = text.indexOf('\n', start);
+            end = lineBreak < 0 ? text.length() : lineBreak;
+            if (hasAny(digits(text, start, end), wantedDigits)) {
+                search(section, dates, start, end);
+            }
+        }
+    }
+
+    private static boolean hasAny(String digits, List<String> wanted) {
+        for (var one : wanted) {
+            if (digits.contains(one)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String digits(String text, int from, int to) {
+        var digits = new StringBuilder();
+        for (int at = from; at < to; at++) {
+            if (Characters.isDigit(text, at)) {
+                digits.append(Character.digit(text.charAt(at), 10));
+            }
+        }
+        return digits.toString();
+    }
+
+    /** Returns the digits that each way to write a wanted number has. */
+    private static Stream<String> digits(Term term) {
+        return switch (term) {
+            case Term.Amount(var value) -> Stream.of(value.unscaledValue().abs().toString());
+            case Term.Unpadded(var amount) -> digits(amount);
+            case Term.Numeral(var written, _) -> Stream.of(digits(written, 0, written.length()));
+            default -> Stream.empty();
+        };
+    }
+
+    /** Searches a range of whole lines. */
+    private void search(Section section, BitSet dates, int first, int last) {
+        var text = section.text;
+        TimeParts.addTo(dates, text, first, last);
+        int from = dates.nextClearBit(first);
+        while (from < last) {
+            int to = from;
+            while (to < last && !dates.get(to)) {
+                to++;
+            }
             numerals(text, from, to, true, (start, end) -> {
                 boolean valid = offer(section, start, end);
                 // If the document writes 1.234,50 elsewhere, "2 150,00" may be a quantity and a price.

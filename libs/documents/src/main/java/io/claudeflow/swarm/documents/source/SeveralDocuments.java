@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
  * the answer lacks it. The values in lists do not count.
  */
 public final class SeveralDocuments {
+    private static final int MAX_KEPT_LINES = 2_000;
     private static final Pattern DIGITS = Pattern.compile("\\d+");
     private static final Pattern NUMBER_LABEL = Pattern.compile(
             "\\^?(?:(?:tax)?invoice|receipt|rechnungs?|beleg|facture|factura|fattura|factuur)(?:n[or]?|num(?:ber|mer|ero)?|id)?");
@@ -34,6 +35,8 @@ public final class SeveralDocuments {
     /** The values of the answer by the lines that have them, and by their offsets in these. */
     private final Map<Integer, TreeMap<Integer, List<AnswerValues.Value>>> answered = new HashMap<>();
     private final Map<String, Field> fields = new HashMap<>();
+    /** The labelled values of the lines that were read, because up to three passes ask for them. */
+    private final Map<Integer, List<Labelled>> byLine = new HashMap<>();
 
     /** @param written the ways in which the document writes the value after this label, folded */
     private record Field(String name, boolean amount, boolean figure, int page, Set<String> written) {}
@@ -175,9 +178,11 @@ public final class SeveralDocuments {
     }
 
     private void labelled(int line, BiConsumer<Integer, Labelled> each) {
-        LabelledValues
-                .of(line > 0 && lines.onSamePage(line - 1, line) ? lines.get(line - 1).text() : "",
-                        lines.get(line).text())
+        if (byLine.size() == MAX_KEPT_LINES) {
+            byLine.clear();
+        }
+        byLine.computeIfAbsent(line, _ -> LabelledValues.of(line > 0 && lines.onSamePage(line - 1, line) ? lines.get(line - 1).text() : "",
+                        lines.get(line).text()))
                 .forEach(value -> each.accept(line, value));
     }
 

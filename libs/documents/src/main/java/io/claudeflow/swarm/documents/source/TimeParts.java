@@ -28,13 +28,12 @@ final class TimeParts {
 
     private TimeParts() {}
 
-    /** Returns the characters of the complete dates together with those of these. */
-    static BitSet and(BitSet dates, String text) {
-        var taken = (BitSet) dates.clone();
+    /** Adds the characters of those in a range of whole lines to the characters of the complete dates. */
+    static void addTo(BitSet taken, String text, int from, int to) {
         var fromNumber = FROM_NUMBER.matcher(text).useTransparentBounds(true);
         var day = DAY_ALONE.matcher(text);
         var month = AFTER_MONTH.matcher(text).useTransparentBounds(true);
-        for (int at = 0; at < text.length(); at++) {
+        for (int at = from; at < to; at++) {
             if (!Characters.isDigit(text, at) || taken.get(at) || continuesNumber(text, at)) {
                 continue;
             }
@@ -46,7 +45,6 @@ final class TimeParts {
                 taken.set(at, day.end());
             }
         }
-        return taken;
     }
 
     private static boolean continuesNumber(String text, int at) {
