@@ -1,5 +1,9 @@
 package io.claudeflow.swarm.documents.convert;
 
+import org.jspecify.annotations.Nullable;
+import org.apache.pdfbox.cos.COSObject;
+import org.apache.pdfbox.pdmodel.font.PDFont;
+import org.apache.pdfbox.pdmodel.DefaultResourceCache;
 import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.PageNumbers;
@@ -24,9 +28,19 @@ import org.apache.pdfbox.pdmodel.font.FontMappers;
 /** Opens, checks, splits and renders PDFs, with PDFBox. */
 final class PdfFiles {
     private static final int TAIL_BYTES = 8 << 10;
+    /** A file of up to this size is parsed in the heap, which is faster. */
+    private static final int MAX_HEAP_BYTES = 4 << 20;
 
     static {
         FontMappers.set(new BundledFont());
+    }
+
+    /** PDFBox would parse a font again for each page. The collector still frees a font when it needs the room. */
+    private static final class FontKeepingCache extends DefaultResourceCache {
+        @Override
+        public @Nullable PDFont removeFont(COSObject font) {
+            return null;
+        }
     }
 
     private PdfFiles() {}
@@ -40,7 +54,8 @@ final class PdfFiles {
             }
         }
         try {
-            var pdf = Loader.loadPDF(file.toFile());
+            var pdf = Files.size(file) > MAX_HEAP_BYTES ? Loader.loadPDF(file.toFile()) : Loader.loadPDF(Files.readAllBytes(file));
+            pdf.setResourceCache(new FontKeepingCache());
             if (pdf.getNumberOfPages() == 0) {
                 pdf.close();
                 throw new UnreadableException("is empty: it has no pages");

@@ -30,7 +30,7 @@ final class Rules {
     /** Marks the glyphs that are struck out, as Markdown does, and those that a border follows. They are in the order in which they are drawn. */
     void mark(List<Word> glyphs) {
         int from = 0;
-        while (from < glyphs.size()) {
+        while (from < glyphs.size() && !horizontal.isEmpty()) {
             int to = endOfStruckText(glyphs, from);
             if (to > from) {
                 glyphs.set(from, glyphs.get(from).withText(STRUCK_OUT + glyphs.get(from).text()));
@@ -38,7 +38,7 @@ final class Rules {
             }
             from = Math.max(to, from + 1);
         }
-        for (int at = 0; at + 1 < glyphs.size(); at++) {
+        for (int at = 0; at + 1 < glyphs.size() && !vertical.isEmpty(); at++) {
             if (hasBorder(glyphs.get(at), glyphs.get(at + 1))) {
                 glyphs.set(at, glyphs.get(at).beforeBorder());
             }
@@ -49,9 +49,13 @@ final class Rules {
     private int endOfStruckText(List<Word> glyphs, int from) {
         var first = glyphs.get(from);
         double overhang = MAX_OVERHANG * first.size();
-        for (var lines : horizontal
-                .subMap(first.baseline() - MAX_HEIGHT * first.size(), first.baseline() - MIN_HEIGHT * first.size())
-                .values()) {
+        double top = first.baseline() - MAX_HEIGHT * first.size();
+        double bottom = first.baseline() - MIN_HEIGHT * first.size();
+        var next = horizontal.ceilingKey(top);
+        if (next == null || next > bottom) {
+            return from;
+        }
+        for (var lines : horizontal.subMap(top, bottom).values()) {
             for (var line : lines) {
                 if (Math.abs(line.getMinX() - first.left()) < overhang && covers(line, first)) {
                     int to = from + 1;

@@ -97,9 +97,11 @@ public record Word(String text, double left, double right, double baseline, doub
 
     /** Joins each sequence of words in which every two neighbours pass the test. */
     static List<Word> joinWhere(List<Word> words, BiPredicate<Word, Word> together, String separator) {
-        return runs(words, together).stream()
-                .map(run -> run.size() == 1 ? run.getFirst() : join(run, separator))
-                .toList();
+        var joined = new ArrayList<Word>();
+        for (var run : runs(words, together)) {
+            joined.add(run.size() == 1 ? run.getFirst() : join(run, separator));
+        }
+        return joined;
     }
 
     /** Divides the words into the sequences in which every two neighbours pass the test. The sequences are views of the list. */

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert.pdf;
 
+import java.util.Set;
 import java.awt.geom.GeneralPath;
 import java.awt.geom.Path2D;
 import java.awt.geom.Point2D;
@@ -33,6 +34,7 @@ final class PagePaint {
     private static final int MAX_CLIP_POINTS = 64;
     private static final int MAX_CLIPS = 32;
     private static final double TOLERANCE = 0.01;
+    private static final Set<String> PLAIN_SPACES = Set.of("DeviceGray", "DeviceRGB", "DeviceCMYK", "CalGray", "CalRGB", "ICCBased");
 
     private final List<Area> areas = new ArrayList<>();
     private final GeneralPath path = new GeneralPath();
@@ -140,7 +142,7 @@ final class PagePaint {
         return (space instanceof COSArray array && array.size() > 0
                 ? array.getObject(0)
                 : space) instanceof COSName name
-                && name.getName().matches("Device(Gray|RGB|CMYK)|Cal(Gray|RGB)|ICCBased");
+                && PLAIN_SPACES.contains(name.getName());
     }
 
     private static void setColour(PDGraphicsState state, List<COSBase> operands) {
@@ -239,10 +241,11 @@ final class PagePaint {
     }
 
     private static Rectangle2D clipped(Rectangle2D box, PDGraphicsState state) {
-        return state.getCurrentClippingPaths()
-                .stream()
-                .map(Path2D::getBounds2D)
-                .reduce(box, Rectangle2D::createIntersection);
+        var clipped = box;
+        for (var clip : state.getCurrentClippingPaths()) {
+            clipped = clipped.createIntersection(clip.getBounds2D());
+        }
+        return clipped;
     }
 
     private void endPath(PDGraphicsState state) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.convert.pdf;
 
+import java.util.Arrays;
 import io.claudeflow.swarm.documents.layout.PageLayout;
 import io.claudeflow.swarm.documents.layout.Word;
 import java.awt.geom.AffineTransform;
@@ -40,10 +41,12 @@ record PageWords(PDPage page, List<Rectangle2D> rules, ToDoubleFunction<TextPosi
     List<PlacedGlyphs> byDirection(List<TextPosition> glyphs, List<BoxedText> entries) {
         var visible = page.getCropBox().createRetranslatedRectangle();
         var byDirection = new TreeMap<Integer, List<TextPosition>>();
+        float width = visible.getWidth();
+        float height = visible.getHeight();
         for (var glyph : glyphs) {
             var matrix = glyph.getTextMatrix();
-            if (visible.contains(matrix.getTranslateX(), matrix.getTranslateY())
-                    || visible.contains(glyph.getEndX(), glyph.getEndY())) {
+            if (isWithin(matrix.getTranslateX(), matrix.getTranslateY(), width, height)
+                    || isWithin(glyph.getEndX(), glyph.getEndY(), width, height)) {
                 byDirection
                         .computeIfAbsent(Math.floorMod(Math.round(angle(glyph) / Math.TAU * DIRECTIONS), DIRECTIONS),
                                 _ -> new ArrayList<>())
@@ -60,9 +63,16 @@ record PageWords(PDPage page, List<Rectangle2D> rules, ToDoubleFunction<TextPosi
         return texts;
     }
 
+    private static boolean isWithin(float x, float y, float width, float height) {
+        return x >= 0 && x <= width && y >= 0 && y <= height;
+    }
+
     /** The text of a scan is often slightly skewed. */
     private static double medianAngle(List<TextPosition> glyphs) {
-        return glyphs.stream().mapToDouble(PageWords::angle).sorted().toArray()[glyphs.size() / 2];
+        var angles = new double[glyphs.size()];
+        Arrays.setAll(angles, at -> angle(glyphs.get(at)));
+        Arrays.sort(angles);
+        return angles[angles.length / 2];
     }
 
     private static double angle(TextPosition glyph) {
@@ -74,7 +84,7 @@ record PageWords(PDPage page, List<Rectangle2D> rules, ToDoubleFunction<TextPosi
         var upright = AffineTransform.getScaleInstance(1, -1);
         upright.rotate(-angle);
         var words = new ArrayList<Word>(glyphs.size());
-        var texts = glyphs.stream().map(PageWords::unicode).toList();
+        var texts = texts(glyphs);
         for (int at = 0; at < glyphs.size(); at++) {
             var text = texts.get(at);
             if (!text.isBlank()) {
@@ -131,20 +141,39 @@ record PageWords(PDPage page, List<Rectangle2D> rules, ToDoubleFunction<TextPosi
 
     /** Empty if it is another font, or neither a box nor a tick. */
     static Optional<String> ofWingdings(String font, int code) {
-        return font.contains("Wingdings") && !font.endsWith("3")
+        return isWingdings(font)
                 ? Optional.ofNullable((font.endsWith("2") ? WINGDINGS_2 : WINGDINGS).get(code & 0xFF))
                 : Optional.empty();
     }
 
-    private static String unicode(TextPosition glyph) {
+    /** Looking up the name of a font is slow, and most glyphs have the font of the one before them. */
+    private static List<String> texts(List<TextPosition> glyphs) {
+        var texts = new ArrayList<String>(glyphs.size());
+        var wingdings = "";
+        for (int at = 0; at < glyphs.size(); at++) {
+            var font = glyphs.get(at).getFont();
+            if (at == 0 || !font.equals(glyphs.get(at - 1).getFont())) {
+                var name = String.valueOf(font.getName());
+                wingdings = isWingdings(name) ? name : "";
+            }
+            texts.add(unicode(glyphs.get(at), wingdings));
+        }
+        return texts;
+    }
+
+    private static boolean isWingdings(String font) {
+        return font.contains("Wingdings") && !font.endsWith("3");
+    }
+
+    /** @param wingdings the name of the glyph's font; empty: that font has no boxes and ticks */
+    private static String unicode(TextPosition glyph, String wingdings) {
         var text = glyph.getUnicode();
         if (text.isEmpty()) {
             return text;
         }
         char first = text.charAt(0);
-        var font = String.valueOf(glyph.getFont().getName());
-        if (font.contains("Wingdings") && !font.endsWith("3") && (first < 0x100 || first >> 8 == 0xF0)) {
-            return ofWingdings(font, first).orElse(text);
+        if (!wingdings.isEmpty() && (first < 0x100 || first >> 8 == 0xF0)) {
+            return ofWingdings(wingdings, first).orElse(text);
         } else if (text.length() == 1 && (Character.isSpaceChar(first) || Character.isISOControl(first))) {
             return " ";
         } else if (text.equals("\u00AD")) {

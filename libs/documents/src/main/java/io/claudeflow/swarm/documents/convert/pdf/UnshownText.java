@@ -53,7 +53,7 @@ final class UnshownText {
         boolean drawn = glyph.getFont() instanceof PDType3Font;
         boolean stroked = mode.isStroke() && state.getAlphaConstant() > 0;
         var ink = inHiddenLayer || !drawn && Math.max(box.getWidth(), box.getHeight()) < HEIGHT * MIN_POINTS
-                || !box.isEmpty() && !state.getCurrentClippingPaths().stream().allMatch(clip -> clip.intersects(box))
+                || !box.isEmpty() && isClipped(box, state)
                         ? Ink.OUT_OF_SIGHT
                         : stroked || mode.isClip() || mode.isFill() && state.getNonStrokeAlphaConstant() > 0
                                 ? Ink.PAINTED
@@ -61,6 +61,16 @@ final class UnshownText {
         boolean plain = mode == RenderingMode.FILL && !drawn && PagePaint.isOpaque(state);
         glyphs.put(glyph, new Glyph(box, ink, plain ? PagePaint.colour(state) : PagePaint.UNKNOWN_COLOUR,
                 paint.areas().size()));
+    }
+
+    /** The methods that run for each glyph use no streams, which would take a tenth of the time for a page. */
+    private static boolean isClipped(Rectangle2D box, PDGraphicsState state) {
+        for (var clip : state.getCurrentClippingPaths()) {
+            if (!clip.intersects(box)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** PDFBox gives the positions of glyphs from the corner of the visible page. */
@@ -76,19 +86,30 @@ final class UnshownText {
 
     /** Call it when the whole page is painted, with the glyphs in the order in which they were drawn. */
     Sorted sort(List<TextPosition> all) {
-        var sorted = new Sorted(new ArrayList<>(), new ArrayList<>());
+        var sorted = new Sorted(new ArrayList<>(all.size()), new ArrayList<>());
         for (int from = 0, to = 1; from < all.size(); from = to++) {
             while (to < all.size() && continuesWord(all.get(to - 1), all.get(to))) {
                 to++;
             }
-            var word = all.subList(from, to);
-            if (word.stream().map(glyphs::get).anyMatch(glyph -> glyph == null || isShown(glyph))) {
-                sorted.shown().addAll(word);
+            if (isAnyShown(all, from, to)) {
+                for (int at = from; at < to; at++) {
+                    sorted.shown().add(all.get(at));
+                }
             } else {
-                sorted.unshown().add(word.stream().map(TextPosition::getUnicode).collect(Collectors.joining()));
+                sorted.unshown().add(all.subList(from, to).stream().map(TextPosition::getUnicode).collect(Collectors.joining()));
             }
         }
         return sorted;
+    }
+
+    private boolean isAnyShown(List<TextPosition> all, int from, int to) {
+        for (int at = from; at < to; at++) {
+            var glyph = glyphs.get(all.get(at));
+            if (glyph == null || isShown(glyph)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean continuesWord(TextPosition last, TextPosition next) {
