@@ -15,6 +15,7 @@ import io.claudeflow.swarm.mesh.memory.MemoryCommand;
 import io.claudeflow.swarm.mesh.memory.MemoryReply;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
+import io.claudeflow.swarm.mesh.memory.StoredReading;
 import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.memory.TaskData;
@@ -192,7 +193,8 @@ class ArtifactsIT {
             var onePart = "{\"parts\": 1, \"lastPartBytes\": 3}";
             for (var path : List.of("/v1/pins/%s/0", "/v1/artifacts/%s/task/1/0", "/v1/artifacts/%s/task/1",
                     StoredLog.PATH + "/%s/task/1", StoredText.PATH + "/%s/" + Sha256.hex("item"),
-                    StoredRecognition.PATH + "/%s/" + Sha256.hex("picture"))) {
+                    StoredRecognition.PATH + "/%s/" + Sha256.hex("picture"),
+                    StoredReading.PATH + "/%s/" + Sha256.hex("document"))) {
                 assertEquals(403, gateway.send("PUT", path.formatted("foreign"), token, onePart).statusCode());
                 assertEquals(2, gateway.send("PUT", path.formatted("own"), token, onePart).statusCode() / 100);
             }
@@ -211,6 +213,13 @@ class ArtifactsIT {
             assertEquals(404, gateway.send("GET", entry, token, "").statusCode());
             assertEquals(204, gateway.send("DELETE", entry, gateway.tokens.ofUser(), "").statusCode());
             assertEquals(404, gateway.send("GET", recognition.formatted("own"), token, "").statusCode());
+            var reading = StoredReading.PATH + "/%s/" + Sha256.hex("document");
+            OpenApi.checked(gateway.send("PUT", reading.formatted("own"), token, "{}"));
+            assertEquals(onePart, gateway.send("GET", reading.formatted("own"), token, "").body());
+            assertEquals(403, gateway.send("GET", reading.formatted("foreign"), token, "").statusCode());
+            assertEquals(404,
+                    gateway.send("GET", "/v1/memory/swarm.texts/readings/" + Sha256.hex("document"), token, "")
+                            .statusCode());
             var photo = Sha256.hex("photo");
             List.of("\n\f\n", "Total", "another")
                     .forEach(one -> gateway.send("PUT", StoredText.PATH + "/own/" + photo, token, one));

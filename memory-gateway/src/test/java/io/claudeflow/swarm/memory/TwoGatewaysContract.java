@@ -250,6 +250,19 @@ abstract class TwoGatewaysContract {
         assertEquals(1, list(ItemSettings.REUSE_NAMESPACE, "").size());
     }
 
+    @Test
+    void aReadingIsNotReplacedAndGoesWithTheTaskThatHasStoredIt() {
+        one.ask(data -> data.texts().putReading("may", "key", new byte[1]));
+        one.ask(data -> data.texts().putReading("may", "key", new byte[2]));
+        assertEquals(1, other.ask(data -> data.texts().findReading("key")).orElseThrow().length);
+
+        deleted.add("may");
+        other.ask(data -> data.sweep().round());
+
+        assertFalse(one.ask(data -> data.texts().findReading("key")).isPresent());
+        assertEquals(List.of(), list(Results.OWNERS, ""));
+    }
+
     private EntryId conversation(String key, String type) {
         var id = new EntryId(TaskData.CONVERSATIONS, key);
         one.ask(data -> data.results()

@@ -16,9 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -72,6 +74,29 @@ public final class ArchiveClient {
     /** Throws FileNotFoundException if there is nothing. */
     public byte[] get(String path) throws IOException {
         return new Request(path, null, output::warn).await();
+    }
+
+    /** Sends all requests at once, and returns their answers in the same order. An answer is empty if there is nothing. */
+    public List<Optional<byte[]>> findAll(List<String> paths) throws IOException {
+        var found = new ArrayList<Optional<byte[]>>();
+        for (var request : paths.stream().map(path -> new Request(path, null, output::warn)).toList()) {
+            try {
+                found.add(Optional.of(request.await()));
+            } catch (FileNotFoundException e) {
+                found.add(Optional.empty());
+            }
+        }
+        return found;
+    }
+
+    /** Makes one attempt to read something whose lack costs only time. Empty: there is nothing, or the attempt has failed. */
+    public Optional<byte[]> peek(String path) {
+        return store.send(path, null, _ -> {}).map(Optional::of).otherwise(Optional.empty()).await();
+    }
+
+    /** Makes one attempt to store something whose loss costs only time, and does not wait for it. */
+    public void offer(String path, byte[] content) {
+        var _ = store.send(path, content, _ -> {});
     }
 
     /** A request that has been sent, and is repeated while the store is unavailable. */

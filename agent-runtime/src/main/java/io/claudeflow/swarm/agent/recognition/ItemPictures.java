@@ -49,6 +49,16 @@ public final class ItemPictures implements AutoCloseable {
         return reader.services().neural() != null;
     }
 
+    /** Identifies the service and its models, on which the texts of pictures depend. */
+    public String readerVersion() {
+        return hasService() + " " + reader.services().modelDigest();
+    }
+
+    /** Whether a later step would get the same texts of all pictures that this one has asked for. */
+    public boolean isSettled() {
+        return !hasService() || texts.values().stream().allMatch(text -> text.result() instanceof PictureText.Read);
+    }
+
     /** Begins to read those of the pictures that it has not begun yet, and returns at once. */
     public void begin(List<DocumentImage> pictures) {
         Queue<Runnable> work = new ConcurrentLinkedQueue<>();

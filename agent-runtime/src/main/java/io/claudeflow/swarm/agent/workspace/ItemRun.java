@@ -7,6 +7,7 @@ import io.claudeflow.swarm.documents.DocumentReader;
 import io.claudeflow.swarm.documents.EarlierReading;
 import io.claudeflow.swarm.documents.KeptWarnings;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
@@ -17,7 +18,6 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.FileVersion;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,16 +41,20 @@ public final class ItemRun {
     private static final int MAX_NAME_BYTES = 300;
     private static final Pattern ASKS_FOR_NAME = Pattern
             .compile("(?i)(file|document).?s?.?name|name of \\w+ (file|document)|(?<![a-z])(path|folder|directory)");
+    /** All items of a task have the same question. */
+    private static final LruCache<String, Boolean> NAME_QUESTIONS = new LruCache<>(8);
 
     private final Assign assign;
     private final ItemSettings settings;
     private final InputSources sources;
     private final ArchiveClient memory;
     private final RunOutput output;
+    private final ItemReadings readings;
     private @Nullable StepItem item;
     private @Nullable FileVersion ownFile;
     private ItemCache.AnsweringModel model;
     private boolean namesInput;
+    private boolean reused;
     private String sharedDigest = "";
     private List<String> sameContent = List.of();
     private @Nullable List<String> keptDoubts;
@@ -64,6 +68,7 @@ public final class ItemRun {
         this.output = output;
         settings = ItemSettings.of(assign.getAgentFields());
         model = sources.items().model;
+        readings = new ItemReadings(memory, assign.getStep().getTaskUid(), assign.getFresh(), output);
     }
 
     /** Names the model that the task has selected in place of the agent's own. Call it before the step starts. */
@@ -74,6 +79,24 @@ public final class ItemRun {
     /** Names the reader from which a model will get the item's document. Call it before the step looks for a kept result. */
     public void readBy(DocumentReader reader) {
         documents = reader;
+        if (keepsReadings()) {
+            reader.keepIn(readings);
+        }
+    }
+
+    /** A task without sources leaves no text of its documents in the shared memory. */
+    public boolean keepsReadings() {
+        return reuses() && settings.looksUp();
+    }
+
+    /** Use it only if the step {@link #keepsReadings}. */
+    public ItemReadings readings() {
+        return readings;
+    }
+
+    /** Whether the step has found a kept result. */
+    public boolean isReused() {
+        return reused;
     }
 
     /** A task may also set the variable ITEM itself. */
@@ -189,18 +212,22 @@ public final class ItemRun {
         var keysOf060 = changed == null ? keysOf050 : derived(keysOf050, " as it is shown");
         var text = textDigest();
         var ownKeys = text.isEmpty() ? keysOf060 : derived(keysOf060, " with the text " + text);
-        var kept = assign.getFresh() ? Optional.<ItemSettings.Kept>empty() : findFirst(ownKeys, values);
+        boolean inParts = isReadInParts(values);
+        var answers = new KeptAnswers(memory, Objects.requireNonNull(settings.reuse()),
+                one -> !inParts || one.warnings().stream().noneMatch(KeptWarnings::saysPromptWasCut));
+        // A document that was read before most likely has a result under today's key.
+        var kept = readings.hasFound() ? answers.first(ownKeys.subList(0, 1)) : Optional.<ItemSettings.Kept>empty();
         if (kept.isEmpty() && !assign.getFresh()) {
-            kept = text.isEmpty() ? kept : findFirst(keysOf060, values);
+            var keysOf040 = document != null && EarlierReading.mayBeUnchanged(fileName(), document)
+                    ? keys
+                    : List.<String>of();
+            answers.prefetch(Stream.of(ownKeys, keysOf060, keysOf050, keysOf040).flatMap(List::stream).toList());
+            kept = answers.first(ownKeys);
             if (kept.isEmpty()) {
-                kept = findBefore060(keys, keysOf050, document, changed, values);
-            }
-            if (kept.isPresent() && !text.isEmpty()) {
-                EarlierReading.warningIfMisread(fileName(), Objects.requireNonNull(ownFile), readingOptions(),
-                        kept.get().warnings(), memory::wanted).ifPresent(readingDoubts::add);
-                if (readingDoubts.isEmpty()) {
-                    // It holds for today's text, and is kept for that text from now on.
-                    output.keepForReuse(ownKeys.getFirst());
+                kept = answers.first(keysOf060);
+                kept = kept.isPresent() ? kept : findBefore060(answers, keysOf040, keysOf050, changed);
+                if (kept.isPresent() && !text.isEmpty()) {
+                    adopt(kept.get(), ownKeys.getFirst());
                 }
             }
         }
@@ -210,6 +237,7 @@ public final class ItemRun {
         }
         kept.get().warnings().forEach(output::warn);
         output.reused();
+        reused = true;
         keptDoubts = kept.get().doubts();
         return Optional.of(kept.get().result());
     }
@@ -218,20 +246,30 @@ public final class ItemRun {
         return keys.stream().map(key -> Sha256.hex(key + suffix)).toList();
     }
 
+    /** Keeps the result of an earlier release under today's key, unless that release has misread the document. */
+    private void adopt(ItemSettings.Kept earlier, String key) throws IOException {
+        EarlierReading
+                .warningIfMisread(fileName(), Objects.requireNonNull(ownFile), readingOptions(), earlier.warnings(),
+                        memory::wanted)
+                .ifPresent(readingDoubts::add);
+        if (readingDoubts.isEmpty()) {
+            output.keepForReuse(key);
+        }
+    }
+
     /**
-     * Looks for a result of release 0.5.0 or 0.4.0, if that has another key than a later one.
+     * Looks for a result of release 0.5.0 or 0.4.0.
      *
-     * @param document see {@link #documentWithNewReading}
      * @param changed see {@link #documentWithChangedReading}
      */
-    private Optional<ItemSettings.Kept> findBefore060(List<String> keysOf040, List<String> keysOf050,
-            @Nullable FileVersion document, @Nullable FileVersion changed, Map<String, String> values)
-            throws IOException {
+    private Optional<ItemSettings.Kept> findBefore060(KeptAnswers answers, List<String> keysOf040,
+            List<String> keysOf050, @Nullable FileVersion changed) throws IOException {
         var name = fileName();
-        var kept = changed == null ? Optional.<ItemSettings.Kept>empty() : findFirst(keysOf050, values);
-        if (kept.isEmpty() && document != null) {
-            kept = findFirst(keysOf040, values)
-                    .flatMap(old -> EarlierReading.warningsIfUnchanged(name, document, memory::wanted)
+        var kept = answers.first(keysOf050);
+        if (kept.isEmpty()) {
+            kept = answers.first(keysOf040)
+                    .flatMap(old -> EarlierReading
+                            .warningsIfUnchanged(name, Objects.requireNonNull(ownFile), memory::wanted)
                             .map(warnings -> new ItemSettings.Kept(old.result(),
                                     Stream.concat(old.warnings().stream(), warnings.stream()).toList(), null)));
         }
@@ -277,7 +315,7 @@ public final class ItemRun {
         var own = Objects.requireNonNull(item());
         var identities = new LinkedHashSet<String>();
         if (settings.extractsDocuments() && assign.hasLlm() && namesInput
-                && !ASKS_FOR_NAME.matcher(assign.getScript() + "\n" + assign.getLlm().getAnswer()).find()) {
+                && !asksForName(assign.getScript() + "\n" + assign.getLlm().getAnswer())) {
             identities.add(anyName(Objects.toString(own.text(), "")));
             sameContent.forEach(other -> identities.add(anyName(other)));
             identities.add(own.data().digest());
@@ -287,32 +325,17 @@ public final class ItemRun {
         return List.copyOf(identities);
     }
 
+    private static boolean asksForName(String question) {
+        return NAME_QUESTIONS.find(question).orElseGet(() -> {
+            boolean asks = ASKS_FOR_NAME.matcher(question).find();
+            NAME_QUESTIONS.put(question, asks);
+            return asks;
+        });
+    }
+
     private static String anyName(String path) {
         int dot = path.lastIndexOf('.');
         return "*" + (dot > path.lastIndexOf('/') ? path.substring(dot).toLowerCase(Locale.ROOT) : "");
-    }
-
-    private Optional<ItemSettings.Kept> findFirst(List<String> keys, Map<String, String> values) throws IOException {
-        for (var key : keys) {
-            var kept = find(key, values);
-            if (kept.isPresent()) {
-                return kept;
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Optional<ItemSettings.Kept> find(String key, Map<String, String> values) throws IOException {
-        try {
-            var kept = memory.get("/v1/memory/" + ItemSettings.REUSE_NAMESPACE + "/" + settings.reuse() + "/" + key,
-                    ItemSettings.Kept.class);
-            return isReadInParts(values)
-                    && kept.warnings().stream().anyMatch(KeptWarnings::saysPromptWasCut)
-                            ? Optional.empty()
-                            : Optional.of(kept);
-        } catch (FileNotFoundException e) {
-            return Optional.empty();
-        }
     }
 
     /** The item's file, if a model may get something else of it than in release 0.4.0. Its results then have another key. */

@@ -60,7 +60,10 @@ public final class Conversion {
     }
 
     /** Some bytes of the output. */
-    public record Span(long offset, long length) {}
+    public record Span(long offset, long length) {
+        /** As a source, it stands for the input, which the output then need not repeat. */
+        public static final Span WHOLE_INPUT = new Span(-1, 0);
+    }
 
     /**
      * A {@link Passage} whose text is in the output.

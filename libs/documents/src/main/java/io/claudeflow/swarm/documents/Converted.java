@@ -1,32 +1,76 @@
 package io.claudeflow.swarm.documents;
 
 import io.claudeflow.swarm.workspace.files.FileVersion;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The result of one conversion. Its file has no name on the disk, so that it is gone when the agent is killed. One thread. */
+/** The result of one conversion. One thread may use it, but any thread may read the files that it has returned. */
 public final class Converted implements Closeable {
     private final Conversion.Reply reply;
     private final FileVersion input;
-    private final @Nullable RandomAccessFile output;
+    private final @Nullable ConvertedBytes output;
+    /** For a kept reading, which has only the texts: the conversion that gives the files inside the input. */
+    private final @Nullable Deferred whole;
 
-    private Converted(Conversion.Reply reply, FileVersion input, Path written) throws IOException {
+    /** A conversion that runs when its result is first needed. */
+    private static final class Deferred {
+        private final Conversion.Request request;
+        private final FileVersion file;
+        private final BooleanSupplier wanted;
+        private final ReentrantLock lock = new ReentrantLock();
+        private volatile @Nullable Converted result;
+        private volatile boolean closed;
+
+        Deferred(Conversion.Request request, FileVersion file, BooleanSupplier wanted) {
+            this.request = request;
+            this.file = file;
+            this.wanted = wanted;
+        }
+
+        Converted get() throws IOException {
+            lock.lock();
+            try {
+                var known = result;
+                if (known == null) {
+                    known = of(request, file, () -> !closed && wanted.getAsBoolean());
+                    result = known;
+                }
+                if (closed) {
+                    known.close();
+                }
+                return known;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        void close() throws IOException {
+            closed = true;
+            var known = result;
+            if (known != null) {
+                known.close();
+            }
+        }
+    }
+
+    private Converted(Conversion.Reply reply, FileVersion input, @Nullable ConvertedBytes output,
+            @Nullable Deferred whole) {
         this.reply = reply;
         this.input = input;
-        output = reply.error() == null && Files.exists(written) ? new RandomAccessFile(written.toFile(), "r") : null;
-        Files.deleteIfExists(written);
+        this.output = output;
+        this.whole = whole;
     }
 
     /** Blocks. Throws IOException with a sentence that names the file and the cause. */
@@ -35,12 +79,36 @@ public final class Converted implements Closeable {
         if (file.size() > Conversion.MAX_FILE_BYTES) {
             throw new IOException(request.name() + " " + Conversion.TOO_LARGE);
         }
-        var result = Converters.use(wanted,
-                process -> new Converted(process.convert(request, file, wanted), file, process.output()));
+        var result = Converters.use(wanted, process -> {
+            var reply = process.convert(request, file, wanted);
+            return new Converted(reply, file,
+                    Files.exists(process.output()) ? ConvertedBytes.take(process.output()) : null, null);
+        });
         if (result.reply.error() != null) {
+            result.close();
             throw new IOException(result.reply.error());
         }
         return result;
+    }
+
+    /** Restores the result of a request. A converter is needed only if a picture of an attached file is read. */
+    static Converted of(KeptReadings.Reading kept, Conversion.Request request, FileVersion file, BooleanSupplier wanted)
+            throws IOException {
+        return new Converted(Conversion.Reply.of("", kept.sections(), kept.warnings()), file,
+                ConvertedBytes.of(kept.text().getBytes(StandardCharsets.UTF_8)), new Deferred(request, file, wanted));
+    }
+
+    /** Returns what is kept of this result. */
+    KeptReadings.Reading reading() throws IOException {
+        var text = new ByteArrayOutputStream();
+        var sections = new ArrayList<Conversion.Section>();
+        for (var section : reply.sections()) {
+            sections.add(new Conversion.Section(section.file(), section.page(),
+                    new Conversion.Span(text.size(), section.text().length()), section.picture(), section.source(),
+                    section.inset()));
+            part(section.text()).copyTo(text);
+        }
+        return new KeptReadings.Reading(sections, reply.warnings(), text.toString(StandardCharsets.UTF_8));
     }
 
     public Conversion.Reply reply() {
@@ -48,12 +116,25 @@ public final class Converted implements Closeable {
     }
 
     /** The input, if that could be used as it is. */
-    public FileVersion file() throws IOException {
-        return output == null ? input : part(new Conversion.Span(0, output.length()));
+    public FileVersion file() {
+        return output == null ? input : output.whole();
     }
 
+    /** Returns the text of a section. */
     public FileVersion part(Conversion.Span span) {
-        return FileVersion.of(Objects.requireNonNull(output).getChannel(), span.offset(), span.length());
+        return Objects.requireNonNull(output).part(span);
+    }
+
+    /** Returns the {@link Conversion.Section#source} of a section, or that of its inset. */
+    public FileVersion source(Conversion.Span span) {
+        if (span.equals(Conversion.Span.WHOLE_INPUT)) {
+            return input;
+        }
+        var deferred = whole;
+        return deferred == null
+                ? part(span)
+                : new FileVersion(FileVersion.Mode.PLAIN, span.length(),
+                        () -> deferred.get().part(span).content().open());
     }
 
     long textBytes() {
@@ -80,7 +161,7 @@ public final class Converted implements Closeable {
             if (span != null) {
                 var kind = inset != null ? inset.kind() : section.picture() ? PictureKind.SCAN : PictureKind.BACKGROUND;
                 pictures.add(new DocumentImage(at, section.file(), section.page(), kind, sources.computeIfAbsent(span,
-                        _ -> new DocumentImage.Source(section.file().isEmpty() ? name : section.file(), part(span),
+                        _ -> new DocumentImage.Source(section.file().isEmpty() ? name : section.file(), source(span),
                                 null))));
             }
         }
@@ -128,6 +209,9 @@ public final class Converted implements Closeable {
     public void close() throws IOException {
         if (output != null) {
             output.close();
+        }
+        if (whole != null) {
+            whole.close();
         }
     }
 }

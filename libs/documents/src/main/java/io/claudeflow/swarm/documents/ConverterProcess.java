@@ -4,11 +4,14 @@ import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.kit.time.AwakeClock;
 import io.claudeflow.swarm.workspace.environment.FileTrees;
 import io.claudeflow.swarm.workspace.files.FileVersion;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -20,6 +23,9 @@ import java.util.function.BooleanSupplier;
  * which in a local swarm also runs all services.
  */
 final class ConverterProcess {
+    /** Names the file that {@link ConverterTraining} writes. */
+    static final String CACHE_PROPERTY = "swarm.converter.cache";
+
     private static final String MAIN = "io.claudeflow.swarm.documents.convert.Main";
     private static final int HEAP_MIB = 512;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -37,18 +43,8 @@ final class ConverterProcess {
     private boolean servesPerson;
 
     ConverterProcess() throws IOException {
-        // A swarm may outlive the TMPDIR of the command that has started it.
-        var temporary = Path.of(System.getProperty("java.io.tmpdir"));
-        folder = Files.createTempDirectory(Files.createDirectories(temporary), "swarm-converter-");
-        var builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx" + HEAP_MIB + "m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError",
-                "-XX:-UsePerfData", "-Xlog:disable", "-Djava.awt.headless=true", "-Djava.io.tmpdir=" + folder,
-                "-Duser.home=" + folder, "-Duser.timezone=UTC", MAIN, folder.toString())
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
-        // The parsers need none of the agent's secrets and options.
-        builder.environment().clear();
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        builder.environment().put("LC_ALL", "C.UTF-8");
+        folder = Files.createTempDirectory(temporaryFolder(), "swarm-converter-");
+        var builder = command(MAIN, folder, cacheOptions()).redirectError(ProcessBuilder.Redirect.DISCARD);
         try {
             process = builder.start();
         } catch (IOException e) {
@@ -56,6 +52,38 @@ final class ConverterProcess {
             throw e;
         }
         Thread.ofPlatform().daemon().name("converter-replies").start(this::readReplies);
+    }
+
+    /** The training has the same options and the same class path as a converter, because the JVM would otherwise ignore its cache. */
+    static ProcessBuilder command(String main, Path folder, List<String> cacheOptions) {
+        var words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xms64m", "-Xmx" + HEAP_MIB + "m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:-UsePerfData", "-Xlog:disable", "-Djava.awt.headless=true", "-Djava.io.tmpdir=" + folder,
+                "-Duser.home=" + folder, "-Duser.timezone=UTC"));
+        words.addAll(cacheOptions);
+        words.addAll(List.of(main, folder.toString()));
+        var builder = new ProcessBuilder(words);
+        // The parsers need none of the agent's secrets and options.
+        builder.environment().clear();
+        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment().put("LC_ALL", "C.UTF-8");
+        return builder;
+    }
+
+    /** The cache may be written while the swarm runs. */
+    private static List<String> cacheOptions() {
+        var cache = System.getProperty(CACHE_PROPERTY);
+        // Compiling at once what was compiled in the training takes longer than it saves.
+        return cache != null && Files.isRegularFile(Path.of(cache))
+                ? List.of("-XX:AOTCache=" + cache, "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining",
+                        "-XX:ArchiveRelocationMode=0")
+                : List.of();
+    }
+
+    /** A swarm may outlive the TMPDIR of the command that has started it. */
+    static Path temporaryFolder() throws IOException {
+        return Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir")));
     }
 
     private void readReplies() {
@@ -86,7 +114,7 @@ final class ConverterProcess {
         return folder.resolve(Conversion.OUTPUT);
     }
 
-    /** After an exception, the process has to be stopped. Throws CancellationException once the result is no longer wanted. */
+    /** After an exception, the process has to be stopped. Throws EOFException if it has ended for an unknown reason, and CancellationException once the result is no longer wanted. */
     Conversion.Reply convert(Conversion.Request request, FileVersion file, BooleanSupplier wanted) throws IOException {
         servesPerson |= request.job() == Conversion.Job.SHOWN_PAGE;
         Files.deleteIfExists(output());
@@ -109,11 +137,12 @@ final class ConverterProcess {
             var line = replies.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (END.equals(line)) {
                 int code = process.waitFor();
-                throw new IOException(name + (code == OUT_OF_MEMORY
-                        ? " needs more than " + HEAP_MIB
-                                + " MiB of memory to be read; split it, or check whether it is damaged"
-                        : " was not read, because the converter has ended with exit code " + code
-                                + "; try again with: swarm task retry"));
+                throw code == OUT_OF_MEMORY
+                        ? new IOException(name + " needs more than " + HEAP_MIB
+                                + " MiB of memory to be read; split it, or check whether it is damaged")
+                        : new EOFException(
+                                name + " was not read, because the converter has ended with exit code " + code
+                                        + "; try again with: swarm task retry");
             } else if (line != null) {
                 return Json.read(line, Conversion.Reply.class);
             } else if (AwakeClock.SYSTEM.millis() > deadline) {

@@ -1,12 +1,7 @@
 package io.claudeflow.swarm.documents;
 
-import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.DigestOutputStream;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -22,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 public record DocumentImage(int passage, String file, int page, PictureKind kind, Source source) {
     /** The PDF or the picture file that one or more pictures come from. */
     public static final class Source {
-        /** It keeps the digest apart from the plain SHA-256 of the file, which others may know without having the file. */
-        private static final byte[] SALT = "picture\n".getBytes(StandardCharsets.UTF_8);
-
         private final String name;
         private final FileVersion file;
         private final @Nullable FileVersion prepared;
@@ -39,10 +31,7 @@ public record DocumentImage(int passage, String file, int page, PictureKind kind
 
         private synchronized String digest() throws IOException {
             if (digest == null) {
-                var sha = Sha256.digest(file.size());
-                sha.update(SALT);
-                file.copyTo(new DigestOutputStream(OutputStream.nullOutputStream(), sha));
-                digest = HexFormat.of().formatHex(sha.digest());
+                digest = PrivateDigest.of(file);
             }
             return digest;
         }

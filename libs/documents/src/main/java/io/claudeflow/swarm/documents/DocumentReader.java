@@ -3,6 +3,7 @@ package io.claudeflow.swarm.documents;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -26,10 +28,13 @@ public final class DocumentReader implements Closeable {
     private final Consumer<String> warnings;
     /** The conversions of the whole document, so that none is done twice. */
     private final Map<Input, Converted> conversions = new HashMap<>();
+    /** A file that cannot be read is not tried again either, because that may have taken minutes. */
+    private final Map<Input, IOException> failures = new HashMap<>();
     /** The conversion that has the sources of the document's pictures. */
     private @Nullable Converted illustrated;
     /** The conversions for the current request. */
     private final List<Converted> parts = new ArrayList<>();
+    private KeptReadings kept = KeptReadings.NONE;
     private DocumentMemory.Reservation reservation = DocumentMemory.Reservation.NONE;
 
     /**
@@ -44,6 +49,11 @@ public final class DocumentReader implements Closeable {
     public DocumentReader(BooleanSupplier wanted, Consumer<String> warnings) {
         this.wanted = wanted;
         this.warnings = warnings;
+    }
+
+    /** Lets it take the texts of files from a store, and add new ones to that store. */
+    public void keepIn(KeptReadings store) {
+        kept = store;
     }
 
     public Document read(String name, FileVersion file, Options options) throws IOException {
@@ -161,10 +171,24 @@ public final class DocumentReader implements Closeable {
                 reserveOnce(result.textBytes());
                 text = result.text(passage -> !InvoiceData.isIn(passage));
             }
-            return Sha256.hex(text.replaceAll("\\s+", " "));
+            return Sha256.hex(withSingleBlanks(text));
         } finally {
             release();
         }
+    }
+
+    /** Does what {@code replaceAll("\\s+", " ")} does, in a tenth of the time. */
+    static String withSingleBlanks(String text) {
+        var letters = text.toCharArray();
+        int length = 0;
+        for (char letter : letters) {
+            if (letter != ' ' && (letter < '\t' || letter > '\r')) {
+                letters[length++] = letter;
+            } else if (length == 0 || letters[length - 1] != ' ') {
+                letters[length++] = ' ';
+            }
+        }
+        return new String(letters, 0, length);
     }
 
     static boolean isPlain(DocumentKind kind, FileVersion file, Options options) throws IOException {
@@ -202,7 +226,7 @@ public final class DocumentReader implements Closeable {
                     new Conversion.Request(paged ? Conversion.Job.PAGE_PICTURES : Conversion.Job.PICTURE,
                             first.file().isEmpty() ? document.name() : first.file(),
                             ofOneFile.stream().map(picture -> picture.page() - 1).toList()),
-                    Objects.requireNonNull(illustrated).part(first.source()));
+                    Objects.requireNonNull(illustrated).source(first.source()));
             result.reply()
                     .warnings()
                     .forEach(warning -> warnings
@@ -243,10 +267,43 @@ public final class DocumentReader implements Closeable {
         var input = new Input(new Conversion.Request(job, name, List.of()), file);
         var result = conversions.get(input);
         if (result == null) {
-            result = Converted.of(input.request(), file, wanted);
+            if (failures.containsKey(input)) {
+                throw failures.get(input);
+            }
+            try {
+                result = job == Conversion.Job.SECTIONS
+                        ? readOnce(input.request(), file)
+                        : Converted.of(input.request(), file, wanted);
+            } catch (EOFException converterWasKilled) {
+                throw converterWasKilled;
+            } catch (IOException e) {
+                failures.put(input, e);
+                throw e;
+            }
             conversions.put(input, result);
         }
         return result;
+    }
+
+    private Converted readOnce(Conversion.Request request, FileVersion file) throws IOException {
+        // The name of any other file may decide how it is read, and may be part of a warning.
+        var name = DocumentKind.of(request.name(), file) == DocumentKind.PDF ? "" : request.name();
+        var known = file.size() > Conversion.MAX_FILE_BYTES
+                ? Optional.<KeptReadings.Reading>empty()
+                : kept.find(name, file);
+        if (known.isPresent()) {
+            return Converted.of(known.get(), request, file, wanted);
+        }
+        var result = Converted.of(request, file, wanted);
+        try {
+            if (!kept.equals(KeptReadings.NONE) && result.textBytes() <= KeptReadings.MAX_TEXT_BYTES) {
+                kept.keep(name, file, result.reading());
+            }
+            return result;
+        } catch (IOException | RuntimeException e) {
+            result.close();
+            throw e;
+        }
     }
 
     private Converted convertPart(Conversion.Request request, FileVersion file) throws IOException {

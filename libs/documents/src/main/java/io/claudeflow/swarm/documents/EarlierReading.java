@@ -38,6 +38,11 @@ public final class EarlierReading {
         }
     }
 
+    /** Whether a file that {@link #mayDiffer} may still be read as in release 0.4.0. It needs no parser. */
+    public static boolean mayBeUnchanged(String name, FileVersion file) throws IOException {
+        return !List.of(DocumentKind.PDF, DocumentKind.PICTURE).contains(DocumentKind.of(name, file));
+    }
+
     /**
      * For a file that {@link #mayDiffer}, returns today's warnings if its text is the same. Empty: the model has to be asked again.
      *
@@ -45,7 +50,7 @@ public final class EarlierReading {
      */
     public static Optional<List<String>> warningsIfUnchanged(String name, FileVersion file, BooleanSupplier wanted) {
         try {
-            if (List.of(DocumentKind.PDF, DocumentKind.PICTURE).contains(DocumentKind.of(name, file))) {
+            if (!mayBeUnchanged(name, file)) {
                 return Optional.empty();
             }
             try (var result = Converted.of(new Conversion.Request(Conversion.Job.UNCHANGED_SECTIONS, name, List.of()),

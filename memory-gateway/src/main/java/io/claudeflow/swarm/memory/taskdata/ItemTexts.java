@@ -11,15 +11,20 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * Stores the texts of items. Tasks own them as they own {@link Results}, so a text goes with its last task, and earlier when room is
  * needed. A script has the token of its agent, so the first text for a content is never replaced, and no agent may read it. Only
  * a text that seems to lack a picture gives way, and only to a text that has all of its pages.
+ *
+ * <p>It also stores readings, which save a later step the work on the same document. An agent cannot list them, and reads one only with its key.
  */
 public final class ItemTexts {
     private static final Labels LABELS = new Labels("item-text", List.of(), TaskEntries.NO_AGENT, 0, true, false);
+    private static final Labels READING_LABELS = new Labels("reading", List.of(), TaskEntries.NO_AGENT, 0, true, false);
+
     /** A page with more characters is no mere stamp on a scan. */
     private static final int MAX_STAMP_CHARS = 200;
 
@@ -54,6 +59,26 @@ public final class ItemTexts {
                                     before -> before == null || givesWay(before, text) ? wanted : before)))
                     .mapEmpty();
         });
+    }
+
+    /** Stores the JSON of a reading, unless the key has one. It goes with the task that has stored it. Fails with MemoryFull. */
+    public Future<Void> putReading(String taskUid, String key, byte[] json) {
+        var id = readingId(key);
+        var wanted = Entry.first(new Value("application/json", json), READING_LABELS, TaskEntries.ACCOUNT,
+                entries.now(), null);
+        return room
+                .writeExpendable(json.length, () -> results.addLastingOwner(taskUid, id)
+                        .compose(_ -> entries.update(id, before -> before == null ? wanted : before)))
+                .mapEmpty();
+    }
+
+    /** Completes with the JSON of a reading. Empty: no reading has the key. */
+    public Future<Optional<byte[]>> findReading(String key) {
+        return entries.read(readingId(key)).map(found -> found.map(entry -> entry.value().bytes()));
+    }
+
+    private static EntryId readingId(String key) {
+        return new EntryId(StoredText.NAMESPACE, "readings/" + key);
     }
 
     private static boolean givesWay(Entry entry, byte[] text) {

@@ -12,6 +12,7 @@ import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.mesh.agent.AttemptLog;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
+import io.claudeflow.swarm.mesh.memory.StoredReading;
 import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.memory.TaskData;
@@ -111,13 +112,15 @@ public final class MemoryClient {
         if (path.startsWith(KEPT_RESULTS)) {
             return answered(batches.addPatient(request), deadline, alone);
         }
-        return path.startsWith(StoredRecognition.PATH) ? answered(batches.add(request), deadline, alone) : alone.get();
+        return path.startsWith(StoredRecognition.PATH) || path.startsWith(StoredReading.PATH)
+                ? answered(batches.add(request), deadline, alone)
+                : alone.get();
     }
 
     /** Writes to a path, together with other requests if a batch can have it. Fails as {@link #send} does. */
     Future<Reply> put(String path, byte[] content, Duration deadline) {
         return path.startsWith(StoredLog.PATH) || path.startsWith(StoredText.PATH)
-                || path.startsWith(StoredRecognition.PATH)
+                || path.startsWith(StoredRecognition.PATH) || path.startsWith(StoredReading.PATH)
                         ? put(DataRequest.newBuilder().setPath(path), Map.of(), content, deadline)
                         : send(HttpMethod.PUT, path, Map.of(), Buffer.buffer(content), deadline);
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a lookup means for its item. Pure.
+ * What a lookup means for its item. Its JSON is kept for later steps that run the same code. Pure.
  *
  * @param warning why the item is to check, or was not checked; empty: all values were found
  */

@@ -24,6 +24,7 @@ import io.claudeflow.swarm.documents.source.RepeatedRows;
 import io.claudeflow.swarm.documents.source.SeveralDocuments;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.taskjson.conversation.JsonValues;
+import io.claudeflow.swarm.workspace.files.FileVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,11 +32,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Looks the values of an item's answer up in its document, its row or its text. Blocks. */
 record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, ItemPictures recognition,
         RunOutput output) {
     private static final String GOT_TEXT = "there is no second reading; choose a model that takes pictures";
+    private static final int MIN_BYTES_TO_KEEP = 1 << 10;
 
     /** Whether the step is an item of a task with each.sources. */
     boolean wanted() {
@@ -80,7 +83,7 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
         if (wanted()) {
             var noun = files.base().containsKey(path()) ? "document" : row().isPresent() ? "row" : "item";
             // The lookup reads the document, and so may add to the gaps.
-            var verdict = verdict(parsed(answer), parsedSchema(schema), noun)
+            var verdict = verdict(answer, schema, noun)
                     .with(gaps(answer).and(doubts.masked(output.mask()::on)), noun);
             output.sources(verdict.sources().withContent(content()), verdict.warning());
             return;
@@ -135,10 +138,11 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
         return files.base().getOrDefault(path(), Objects.requireNonNull(files.items().item()).data()).digest();
     }
 
-    private SourceVerdict verdict(JsonNode answer, JsonNode schema, String noun) throws IOException {
+    private SourceVerdict verdict(String answer, String schema, String noun) throws IOException {
         var row = row();
         if (row.isPresent()) {
-            return SourceVerdict.of(Lookup.inRow(answer, schema, row.get(), output.mask()::on), noun, null);
+            return SourceVerdict.of(Lookup.inRow(parsed(answer), parsedSchema(schema), row.get(), output.mask()::on),
+                    noun, null);
         }
         List<Passage> passages;
         StepPictures pictures;
@@ -149,6 +153,37 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
             // The model has answered, with a shell or from the file itself, and that answer is paid for.
             return SourceVerdict.notChecked(String.valueOf(e.getMessage()));
         }
+        var file = fileWithKeptVerdicts(pictures);
+        if (file == null) {
+            return ofDocument(parsed(answer), parsedSchema(schema), passages, pictures, noun);
+        }
+        var subject = "verdict on " + List.of(options(), recognition.readerVersion(),
+                output.hasWarning(KeptWarnings.GOT_RECOGNIZED_TEXT), path().length(), answer.length()) + path() + answer
+                + schema;
+        var readings = files.items().readings();
+        var kept = files.items().isReused()
+                ? readings.find(subject, file, SourceVerdict.class)
+                : Optional.<SourceVerdict>empty();
+        if (kept.isPresent()) {
+            output.text(content(), ItemText.of(passages, StoredText.MAX_BYTES));
+            return kept.get();
+        }
+        var verdict = ofDocument(parsed(answer), parsedSchema(schema), passages, pictures, noun);
+        if (recognition.isSettled()) {
+            readings.keepValue(subject, file, verdict);
+        }
+        return verdict;
+    }
+
+    /** Null: each step looks the values up itself. Secrets and the texts of scans change the passages, and a short text is quickly searched. */
+    private @Nullable FileVersion fileWithKeptVerdicts(StepPictures pictures) throws IOException {
+        var file = files.base().get(path());
+        return file != null && file.size() >= MIN_BYTES_TO_KEEP && files.items().keepsReadings()
+                && output.mask().isEmpty() && pictures.scans().isEmpty() ? file : null;
+    }
+
+    private SourceVerdict ofDocument(JsonNode answer, JsonNode schema, List<Passage> passages, StepPictures pictures,
+            String noun) throws IOException {
         boolean readsScans = pictures.needsScans() || !pictures.scans().isEmpty()
                 && !Lookup.inDocument(answer, schema, passages).missing().isEmpty();
         var document = readsScans ? pictures.withScans(passages) : RecognizedDocument.of(passages, Map.of());

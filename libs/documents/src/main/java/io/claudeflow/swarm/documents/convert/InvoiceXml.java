@@ -1,13 +1,13 @@
 package io.claudeflow.swarm.documents.convert;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.claudeflow.swarm.documents.InvoiceData;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -152,6 +152,7 @@ final class InvoiceXml {
     }
 
     private Tag tag(Element element) {
-        return tags.computeIfAbsent(element.getLocalName(), name -> new Tag(FILLER.matcher(name).replaceAll(""), LINE_ITEM.matcher(name).matches(), LEFT_OUT.matcher(name).matches()));
+        return tags.computeIfAbsent(element.getLocalName(), name -> new Tag(FILLER.matcher(name).replaceAll(""),
+                LINE_ITEM.matcher(name).matches(), LEFT_OUT.matcher(name).matches()));
     }
 }

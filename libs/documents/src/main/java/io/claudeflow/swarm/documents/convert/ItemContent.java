@@ -102,7 +102,7 @@ final class ItemContent {
                 case PDF -> PdfText.read(label, file, copiesPdfs, output, attachments, warn);
                 case PICTURE -> {
                     int pages = Pictures.pages(file);
-                    var source = output.copy(file);
+                    var source = depth == 0 ? Conversion.Span.WHOLE_INPUT : output.copy(file);
                     for (int page = 1; page <= pages; page++) {
                         output.add(new Passage(label, pages == 1 ? 0 : page, "", true), source);
                     }

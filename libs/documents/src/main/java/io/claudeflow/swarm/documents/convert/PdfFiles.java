@@ -1,9 +1,5 @@
 package io.claudeflow.swarm.documents.convert;
 
-import org.jspecify.annotations.Nullable;
-import org.apache.pdfbox.cos.COSObject;
-import org.apache.pdfbox.pdmodel.font.PDFont;
-import org.apache.pdfbox.pdmodel.DefaultResourceCache;
 import io.claudeflow.swarm.documents.Conversion;
 import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.PageNumbers;
@@ -20,10 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.cos.COSObject;
 import org.apache.pdfbox.multipdf.PageExtractor;
+import org.apache.pdfbox.pdmodel.DefaultResourceCache;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
 import org.apache.pdfbox.pdmodel.font.FontMappers;
+import org.apache.pdfbox.pdmodel.font.PDFont;
+import org.jspecify.annotations.Nullable;
 
 /** Opens, checks, splits and renders PDFs, with PDFBox. */
 final class PdfFiles {
@@ -54,7 +54,9 @@ final class PdfFiles {
             }
         }
         try {
-            var pdf = Files.size(file) > MAX_HEAP_BYTES ? Loader.loadPDF(file.toFile()) : Loader.loadPDF(Files.readAllBytes(file));
+            var pdf = Files.size(file) > MAX_HEAP_BYTES
+                    ? Loader.loadPDF(file.toFile())
+                    : Loader.loadPDF(Files.readAllBytes(file));
             pdf.setResourceCache(new FontKeepingCache());
             if (pdf.getNumberOfPages() == 0) {
                 pdf.close();

@@ -75,7 +75,7 @@ final class PdfText {
             }
             var source = !copied && scans.isEmpty() && pages.stream().allMatch(page -> page.inset() == null)
                     ? null
-                    : output.copy(file);
+                    : label.isEmpty() ? Conversion.Span.WHOLE_INPUT : output.copy(file);
             for (int at = 0; at < pages.size(); at++) {
                 var page = pages.get(at);
                 boolean rendered = page.graphics() == PageContent.Graphics.PICTURE;

@@ -57,7 +57,7 @@ public final class ShownDocument {
                 throw new IOException(attachment + " has more than " + (MAX_ATTACHMENT_BYTES >> 20)
                         + " MiB, which is too large to be shown; open it in " + name);
             }
-            return withPages(attachment, attachment, FileVersion.of(all.part(source).bytes()));
+            return withPages(attachment, attachment, FileVersion.of(all.source(source).bytes()));
         }
     }
 

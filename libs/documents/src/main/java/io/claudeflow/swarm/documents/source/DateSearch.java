@@ -40,7 +40,8 @@ final class DateSearch {
             (text, digits, end) -> digits == 2 && Characters.at(text, end) == '.');
     private static final DateForm DAY_AND_NAME = DateForm.of(DAY + GAP + "(?:de |d['’]|of |day of )?" + NAME + YEAR,
             (text, digits, end) -> digits <= 2 && DateForm.mayHaveName(text, end));
-    private static final DateForm NAME_AND_DAY = DateForm.ofNameFirst(NAME + GAP + DAY + "(?!\\d|[.,:]\\d{1,3}\\b)" + YEAR,
+    private static final DateForm NAME_AND_DAY = DateForm.ofNameFirst(
+            NAME + GAP + DAY + "(?!\\d|[.,:]\\d{1,3}\\b)" + YEAR,
             (_, digits, _) -> digits <= 2);
     private static final DateForm YEAR_AND_NAME = DateForm.of(
             "(?<year>\\d{4})" + GAP + "(?:m\\. )?" + NAME + GAP + DAY + END + "(?!,? \\d{4})",

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.documents.source;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.claudeflow.swarm.documents.InvoiceData;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks the values of an answer up in the {@link InvoiceData} of a document. Many right values are only on the pages, because the XML may have

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.documents.source;
 
-import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.util.BitSet;
 import java.util.Currency;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the wanted numbers in the sections of one file, after it has learned the file's notation from them. */
 final class NumberSearch {

@@ -181,7 +181,8 @@ public final class SeveralDocuments {
         if (byLine.size() == MAX_KEPT_LINES) {
             byLine.clear();
         }
-        byLine.computeIfAbsent(line, _ -> LabelledValues.of(line > 0 && lines.onSamePage(line - 1, line) ? lines.get(line - 1).text() : "",
+        byLine.computeIfAbsent(line,
+                _ -> LabelledValues.of(line > 0 && lines.onSamePage(line - 1, line) ? lines.get(line - 1).text() : "",
                         lines.get(line).text()))
                 .forEach(value -> each.accept(line, value));
     }

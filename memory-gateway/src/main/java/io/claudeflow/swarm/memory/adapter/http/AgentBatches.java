@@ -10,6 +10,7 @@ import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.store.Batches;
 import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
+import io.claudeflow.swarm.mesh.memory.StoredReading;
 import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.memory.TaskData;
@@ -84,7 +85,7 @@ final class AgentBatches {
         if (request.hasContent() && path.startsWith(StoredLog.PATH + "/")) {
             return Operation.LOG;
         }
-        return path.startsWith(StoredRecognition.PATH + "/")
+        return path.startsWith(StoredRecognition.PATH + "/") || path.startsWith(StoredReading.PATH + "/")
                 || request.hasContent() && path.startsWith(StoredText.PATH + "/") ? Operation.TEXT : Operation.OTHER;
     }
 
@@ -134,10 +135,14 @@ final class AgentBatches {
             if (path.startsWith(StoredText.PATH)) {
                 return taskData.putText(parameters, caller, content).map(AgentBatches::reply);
             }
-            return request.hasContent()
-                    ? taskData.putRecognition(parameters, caller, content).map(AgentBatches::reply)
-                    : taskData.findRecognition(parameters, caller)
-                            .map(found -> found.map(json -> reply(200, ByteString.copyFrom(json))).orElse(MISSING));
+            boolean isReading = path.startsWith(StoredReading.PATH);
+            if (request.hasContent()) {
+                return (isReading
+                        ? taskData.putReading(parameters, caller, content)
+                        : taskData.putRecognition(parameters, caller, content)).map(AgentBatches::reply);
+            }
+            return (isReading ? taskData.findReading(parameters, caller) : taskData.findRecognition(parameters, caller))
+                    .map(found -> found.map(json -> reply(200, ByteString.copyFrom(json))).orElse(MISSING));
         }
 
         private Future<DataReply> read(EntryId id) {

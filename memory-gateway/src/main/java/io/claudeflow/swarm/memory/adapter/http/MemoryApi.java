@@ -23,6 +23,7 @@ import io.claudeflow.swarm.memory.store.Memory;
 import io.claudeflow.swarm.memory.store.SemanticSearch;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
+import io.claudeflow.swarm.mesh.memory.StoredReading;
 import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.token.Caller;
@@ -117,7 +118,12 @@ public final class MemoryApi {
         serve(TaskDataRequests.PUT_RECOGNITION, Operation.TEXT,
                 (routing, caller, body) -> taskData.putRecognition(routing.pathParams(), caller, body.getBytes()));
         serve(TaskDataRequests.GET_RECOGNITION, Operation.TEXT,
-                (routing, caller, _) -> taskData.getRecognition(routing.pathParams(), caller));
+                (routing, caller, _) -> taskData.findRecognition(routing.pathParams(), caller)
+                        .map(TaskDataRequests::reply));
+        serve(TaskDataRequests.PUT_READING, Operation.TEXT,
+                (routing, caller, body) -> taskData.putReading(routing.pathParams(), caller, body.getBytes()));
+        serve(TaskDataRequests.GET_READING, Operation.TEXT, (routing, caller,
+                _) -> taskData.findReading(routing.pathParams(), caller).map(TaskDataRequests::reply));
         var batches = new AgentBatches(memory, taskData, meters);
         serve(AgentBatches.ROUTE, Operation.BATCH, (_, caller, body) -> batches.answer(caller, body));
         router.route(OpenApiDocument.PATH).useNormalizedPath(false).handler(new OpenApiDocument(MemoryApi.class));
@@ -250,7 +256,7 @@ public final class MemoryApi {
     private static SwarmException unknown(HttpServerRequest request, String path) {
         if (path.startsWith(KnowledgeRequests.PATH) || path.startsWith(StoredArchive.PATH)
                 || path.startsWith(StoredLog.PATH) || path.startsWith(StoredText.PATH)
-                || path.startsWith(StoredRecognition.PATH)) {
+                || path.startsWith(StoredRecognition.PATH) || path.startsWith(StoredReading.PATH)) {
             return new SwarmException(ErrorCode.NOT_FOUND,
                     "nothing takes " + request.method() + " at " + path + "; GET " + OpenApiDocument.PATH
                             + " lists all paths");

@@ -25,7 +25,7 @@ public enum Operation {
     ARTIFACT,
     /** The write of a log. */
     LOG,
-    /** A request for an item's text, or for the recognition of a picture. */
+    /** A request for an item's text, for a reading, or for the recognition of a picture. */
     TEXT,
     /** No known operation. */
     OTHER;

@@ -15,6 +15,7 @@ import io.claudeflow.swarm.memory.taskdata.Recognitions;
 import io.claudeflow.swarm.memory.taskdata.Results;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import io.claudeflow.swarm.mesh.memory.StoredLog;
+import io.claudeflow.swarm.mesh.memory.StoredReading;
 import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.memory.StoredText;
 import io.claudeflow.swarm.mesh.memory.TaskData;
@@ -29,10 +30,12 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The requests with which agents store logs, long results, conversations, the texts of items and recognitions. */
+/** The requests with which agents store logs, long results, conversations, the texts of items, readings and recognitions. */
 public final class TaskDataRequests {
     static final String PUT_LOG = "PUT " + StoredLog.PATH + "/{task}/{step}/{attempt}";
     static final String PUT_TEXT = "PUT " + StoredText.PATH + "/{task}/{content}";
+    static final String GET_READING = "GET " + StoredReading.PATH + "/{task}/{content}";
+    static final String PUT_READING = "PUT " + StoredReading.PATH + "/{task}/{content}";
     static final String GET_RECOGNITION = "GET " + StoredRecognition.PATH + "/{task}/{content}";
     static final String PUT_RECOGNITION = "PUT " + StoredRecognition.PATH + "/{task}/{content}";
 
@@ -115,11 +118,18 @@ public final class TaskDataRequests {
         return onText(path, caller, (_, key) -> recognitions.put(key, body).map(ArtifactRequests.DONE));
     }
 
-    Future<HttpReply> getRecognition(Map<String, String> path, Caller caller) {
-        return findRecognition(path, caller)
-                .map(found -> found.map(json -> HttpReply.of(200, "application/json", Buffer.buffer(json)))
-                        .orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND,
-                                "no recognition has the key " + path.get("content"))));
+    Future<HttpReply> putReading(Map<String, String> path, Caller caller, byte[] body) {
+        return onText(path, caller, (taskUid, key) -> texts.putReading(taskUid, key, body).map(ArtifactRequests.DONE));
+    }
+
+    /** The reply with a recognition or a reading. Throws NotFound if there is none. */
+    static HttpReply reply(Optional<byte[]> json) {
+        return HttpReply.of(200, "application/json", Buffer.buffer(
+                json.orElseThrow(() -> new SwarmException(ErrorCode.NOT_FOUND, "nothing is kept under this key"))));
+    }
+
+    Future<Optional<byte[]>> findReading(Map<String, String> path, Caller caller) {
+        return onText(path, caller, (_, key) -> texts.findReading(key));
     }
 
     Future<Optional<byte[]>> findRecognition(Map<String, String> path, Caller caller) {

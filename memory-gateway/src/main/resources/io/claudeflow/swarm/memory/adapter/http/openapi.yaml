@@ -474,6 +474,24 @@ paths:
       responses:
         '204': {description: The item has a text.}
         default: {$ref: '#/components/responses/refused'}
+  /v1/readings/{task}/{content}:
+    parameters:
+      - {$ref: '#/components/parameters/task'}
+      - {name: content, in: path, required: true, description: A SHA-256 of the document and the version of its reader., schema: {type: string}}
+    get:
+      operationId: readReading
+      summary: Returns the kept text of a document, or the places of an answer's values in it. Agents call this.
+      responses:
+        '200': {description: What an agent has stored., content: {application/json: {}}}
+        default: {$ref: '#/components/responses/refused'}
+    put:
+      operationId: writeReading
+      summary: Keeps such a reading until its task is deleted. Agents call this.
+      description: An existing reading is not replaced. People read and delete it in the namespace swarm.texts.
+      requestBody: {content: {application/json: {}}}
+      responses:
+        '204': {description: The key has a reading.}
+        default: {$ref: '#/components/responses/refused'}
   /v1/recognitions/{task}/{content}:
     parameters:
       - {$ref: '#/components/parameters/task'}
@@ -497,7 +515,7 @@ paths:
       operationId: agentBatch
       summary: Takes up to 64 requests of an agent at once. Agents call this.
       description: |
-        The requests read entries and recognitions, or store the data of tasks. Each has the rights and the status that it has by itself. The bodies are the
+        The requests read entries, readings and recognitions, or store the data of tasks. Each has the rights and the status that it has by itself. The bodies are the
         messages DataRequests and DataReplies of `swarm.memory.v1`.
       requestBody: {content: {application/x-protobuf: {}}}
       responses:

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Stands in for every font that a PDF does not contain. The usual mapper would search all fonts of the system, and write a cache into the home folder. */
 public final class BundledFont implements FontMapper {
+    /** The font's file in the jar of PDFBox. */
+    public static final String RESOURCE = "/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf";
+
     private final TrueTypeFont font;
 
     public BundledFont() {
-        try (var in = FontMapper.class
-                .getResourceAsStream("/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf")) {
+        try (var in = FontMapper.class.getResourceAsStream(RESOURCE)) {
             font = new TTFParser().parse(new RandomAccessReadBuffer(in));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

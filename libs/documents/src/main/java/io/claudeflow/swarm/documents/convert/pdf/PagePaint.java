@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.documents.convert.pdf;
 
-import java.util.Set;
 import java.awt.geom.GeneralPath;
 import java.awt.geom.Path2D;
 import java.awt.geom.Point2D;
@@ -8,6 +7,7 @@ import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pdfbox.cos.COSArray;
 import org.apache.pdfbox.cos.COSBase;
 import org.apache.pdfbox.cos.COSName;
@@ -34,7 +34,8 @@ final class PagePaint {
     private static final int MAX_CLIP_POINTS = 64;
     private static final int MAX_CLIPS = 32;
     private static final double TOLERANCE = 0.01;
-    private static final Set<String> PLAIN_SPACES = Set.of("DeviceGray", "DeviceRGB", "DeviceCMYK", "CalGray", "CalRGB", "ICCBased");
+    private static final Set<String> PLAIN_SPACES = Set.of("DeviceGray", "DeviceRGB", "DeviceCMYK", "CalGray", "CalRGB",
+            "ICCBased");
 
     private final List<Area> areas = new ArrayList<>();
     private final GeneralPath path = new GeneralPath();

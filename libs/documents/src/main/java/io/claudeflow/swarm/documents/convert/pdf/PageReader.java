@@ -85,7 +85,8 @@ public final class PageReader extends PDFTextStripper {
             }
         }
         var sorted = unshown.sort(glyphs);
-        placed = new PageWords(page, graphics.rules(), glyph -> letterSpacing.isEmpty() ? 0 : letterSpacing.getOrDefault(glyph, 0f))
+        placed = new PageWords(page, graphics.rules(),
+                glyph -> letterSpacing.isEmpty() ? 0 : letterSpacing.getOrDefault(glyph, 0f))
                 .byDirection(sorted.shown(), entries);
         var text = placed.stream()
                 .map(part -> part.layout().text())

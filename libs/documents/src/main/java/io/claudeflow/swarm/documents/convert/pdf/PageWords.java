@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.documents.convert.pdf;
 
-import java.util.Arrays;
 import io.claudeflow.swarm.documents.layout.PageLayout;
 import io.claudeflow.swarm.documents.layout.Word;
 import java.awt.geom.AffineTransform;
@@ -8,6 +7,7 @@ import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

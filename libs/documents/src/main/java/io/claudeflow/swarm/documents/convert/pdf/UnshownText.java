@@ -96,7 +96,11 @@ final class UnshownText {
                     sorted.shown().add(all.get(at));
                 }
             } else {
-                sorted.unshown().add(all.subList(from, to).stream().map(TextPosition::getUnicode).collect(Collectors.joining()));
+                sorted.unshown()
+                        .add(all.subList(from, to)
+                                .stream()
+                                .map(TextPosition::getUnicode)
+                                .collect(Collectors.joining()));
             }
         }
         return sorted;
