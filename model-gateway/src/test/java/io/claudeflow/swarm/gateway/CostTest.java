@@ -84,6 +84,48 @@ class CostTest {
     }
 
     @Test
+    void anAnswerThatTheLeadersLimitCutsOffIsPaidAndAskedForAgain() throws IOException {
+        try (var gateway = inDollars()) {
+            gateway.outputLimits.add(300L);
+            gateway.answer(200, "{'choices': [{'finish_reason': 'length'}], 'usage': {" + TOKENS + "}}");
+            gateway.answer(200, "{'whole': true}");
+
+            assertEquals("{\"whole\": true}", gateway.chat().join().body());
+            assertEquals(List.of(true, false),
+                    gateway.received.stream().map(sent -> sent.body().contains("\"max_tokens\":300")).toList());
+            assertEquals(List.of(16L, 600L), leastLimits(gateway));
+            assertEquals(2, gateway.recorded.size());
+        }
+    }
+
+    @Test
+    void aProviderThatRefusesTheLeadersLimitGetsTheRequestWithoutIt() throws IOException {
+        try (var gateway = inDollars()) {
+            gateway.outputLimits.add(300L);
+            gateway.answer(422, "{}");
+            gateway.answer(200, "{'choices': [{'finish_reason': 'length'}]}");
+
+            assertEquals(200, gateway.chat().join().statusCode());
+            assertEquals(List.of(16L, 0L), leastLimits(gateway));
+        }
+    }
+
+    @Test
+    void aRequestWithToolsOrAStreamCannotBeLimited() throws IOException {
+        try (var gateway = inDollars()) {
+            for (var body : List.of("{'tools': []}", "{'stream': true}")) {
+                gateway.answer(200, "{}");
+                gateway.post(gateway.url, "/chat/completions", body).join();
+            }
+            assertEquals(List.of(0L, 0L), leastLimits(gateway));
+        }
+    }
+
+    private static List<Long> leastLimits(TestGateway gateway) {
+        return gateway.admitted.stream().map(call -> call.quote().output().leastLimit()).toList();
+    }
+
+    @Test
     void theSpentShareFollowsTheCostOfCachedTokens() throws IOException {
         try (var gateway = inDollars()) {
             gateway.admission = new HivemindReply.CallAdmitted("task", 0, 0,

@@ -86,6 +86,8 @@ public final class TestGateway implements AutoCloseable {
     public final List<HivemindCommand.ExchangeCalls> exchanges = new CopyOnWriteArrayList<>();
     /** How many of the next exchanges with usage fail, as if their answers were lost. */
     public final AtomicInteger lostAnswers = new AtomicInteger();
+    /** For the next grants. */
+    public final Queue<Long> outputLimits = new ConcurrentLinkedQueue<>();
     private final Set<Long> waiting = new LinkedHashSet<>();
     private final AtomicLong skippedNanos = new AtomicLong();
     private final AwakeClock clock = new AwakeClock(() -> System.nanoTime() + skippedNanos.get(),
@@ -178,7 +180,8 @@ public final class TestGateway implements AutoCloseable {
             waiting.forEach(id -> refusals.add(new ModelCalls.Refusal(id, refused.code(), message)));
             waiting.clear();
         } else if (budget != null) {
-            waiting.forEach(id -> grants.add(new ModelCalls.Grant(id, budget)));
+            waiting.forEach(id -> grants
+                    .add(new ModelCalls.Grant(id, budget, outputLimits.isEmpty() ? 0 : outputLimits.remove())));
             waiting.clear();
         }
         return new HivemindReply.CallVerdicts(grants, refusals, false, message);

@@ -7,18 +7,24 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the projected service account token, each time from the file, because the kubelet renews it in place. */
+/** Reads the projected service account token, and reads it again after a second, because the kubelet renews it in place. */
 public final class TokenFile {
     private static final Pattern EXPIRY = Pattern.compile("\"exp\":\\s*(\\d{1,12})");
     private static final long RENEWAL_POLL_MILLIS = 100;
+    private static final Duration REUSE = Duration.ofSeconds(1);
 
     private final Vertx vertx;
     private final AwakeClock clock;
     private final Path file;
+    private volatile @Nullable Reading last;
+
+    private record Reading(String token, long nanos) {}
 
     public TokenFile(Vertx vertx, Path file) {
         this(vertx, file, AwakeClock.SYSTEM);
@@ -32,6 +38,10 @@ public final class TokenFile {
 
     /** If the token has expired while the machine slept, this waits some seconds for the kubelet to renew it. */
     public Future<String> read() {
+        var known = last;
+        if (known != null && !clock.wakingUp() && clock.nanos() - known.nanos() < REUSE.toNanos()) {
+            return Future.succeededFuture(known.token());
+        }
         return content().compose(token -> clock.wakingUp() && expired(token)
                 ? vertx.timer(RENEWAL_POLL_MILLIS).compose(_ -> read())
                 : Future.succeededFuture(token));
@@ -55,6 +65,7 @@ public final class TokenFile {
         return vertx.fileSystem()
                 .readFile(file.toString())
                 .map(bytes -> bytes.toString().strip())
+                .andThen(read -> last = read.succeeded() ? new Reading(read.result(), clock.nanos()) : null)
                 .recover(cause -> Future.failedFuture(new SwarmException(ErrorCode.UNAVAILABLE,
                         "the token file " + file + " cannot be read; is the token's volume mounted?", cause)));
     }

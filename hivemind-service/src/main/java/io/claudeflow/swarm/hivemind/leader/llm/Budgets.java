@@ -20,16 +20,17 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the ledger's accounts with the budgets of tasks and of the swarm. */
 final class Budgets {
     /** What a call counts at least, until its task has had one to go by. */
     private static final long FIRST_ESTIMATE = 4_096;
+    /** The manual promises 5 %, and the rest is for wrong guesses of a prompt's tokens. */
+    private static final double TOLERANCE = 0.03;
     /** A third of 3 is 1 with this precision. */
     private static final MathContext SHARE_PRECISION = new MathContext(12);
 
@@ -41,8 +42,17 @@ final class Budgets {
         COST
     }
 
-    /** @param refusal the message once it is spent */
-    record Budget(String account, Unit unit, BigDecimal spent, BigDecimal limit, Supplier<String> refusal) {
+    /**
+     * @param limit the share that the calling step may use
+     * @param refusal returns the message once it is spent, with a remark on the next call that may be empty
+     */
+    record Budget(String account, Unit unit, BigDecimal spent, BigDecimal limit, BigDecimal whole,
+            UnaryOperator<String> refusal) {
+        /** What further calls may cost. The last one may exceed the limit a little, so that the budget is used up. */
+        double room() {
+            return whole.doubleValue() * (1 + TOLERANCE) - spent.doubleValue();
+        }
+
         BigDecimal left() {
             return limit.subtract(spent);
         }
@@ -94,8 +104,8 @@ final class Budgets {
                 : "; raise its budget.tokens";
         return byDefault.or(() -> limit(task, LlmSettings::tokens)).map(whole -> {
             var limit = part(BigDecimal.valueOf(whole), share).setScale(0, RoundingMode.CEILING);
-            return new Budget(account.id(), Unit.TOKENS, BigDecimal.valueOf(spent), limit,
-                    () -> subject(share, limit + " tokens", whole + " tokens") + " is spent (" + spent
+            return new Budget(account.id(), Unit.TOKENS, BigDecimal.valueOf(spent), limit, BigDecimal.valueOf(whole),
+                    _ -> subject(share, limit + " tokens", whole + " tokens") + " is spent (" + spent
                             + " were used)"
                             + (advises ? advice + ", or run 'swarm task retry --tokens N TASK'" : ""));
         });
@@ -107,10 +117,9 @@ final class Budgets {
         return limit(task, LlmSettings::cost).map(whole -> {
             var spent = account.knownCost();
             var limit = part(whole, share);
-            return new Budget(account.id(), Unit.COST, spent, limit,
-                    () -> subject(share, Costs.amount(limit, currency), Costs.amount(whole, currency))
-                            + " is spent (the calls have cost " + Costs.amount(spent, currency)
-                            + ")"
+            return new Budget(account.id(), Unit.COST, spent, limit, whole,
+                    remark -> subject(share, Costs.amount(limit, currency), Costs.amount(whole, currency))
+                            + " is spent (the calls have cost " + Costs.amount(spent, currency) + remark + ")"
                             + (advises
                                     ? "; raise its budget.cost, or run 'swarm task retry --max-cost AMOUNT TASK'"
                                     : ""));
@@ -150,7 +159,7 @@ final class Budgets {
         return Optional.ofNullable(budget.tokens())
                 .map(limit -> new Budget(Account.SWARM, Unit.TOKENS,
                         BigDecimal.valueOf(account(Account.SWARM, period).usage().tokens()), BigDecimal.valueOf(limit),
-                        () -> "the swarm's budget of " + limit + " tokens is spent"
+                        BigDecimal.valueOf(limit), _ -> "the swarm's budget of " + limit + " tokens is spent"
                                 + (every == null ? "" : " until " + Instant.ofEpochMilli(period).plus(every))
                                 + "; raise spec.budget.tokens of the SwarmCluster"));
     }
@@ -159,20 +168,6 @@ final class Budgets {
     long estimatedTokens(ModelCalls.Request call) {
         var usage = account(Account.of(call.step().taskUid()), 0).usage();
         return Math.max(call.estimate(), usage.calls() == 0 ? FIRST_ESTIMATE : usage.tokens() / usage.calls());
-    }
-
-    /** Likewise, the gateway's quote is raised to the mean of the task's calls of that model. */
-    BigDecimal estimatedCost(ModelCalls.Request call) {
-        var quote = call.quote();
-        if (quote.cost() == null) {
-            return BigDecimal.ZERO;
-        }
-        return account(Account.of(call.step().taskUid()), 0).models()
-                .stream()
-                .filter(used -> used.model().equals(quote.model()) && used.cost() != null && used.usage().calls() > 0)
-                .map(used -> Objects.requireNonNull(used.cost())
-                        .divide(BigDecimal.valueOf(used.usage().calls()), MathContext.DECIMAL32))
-                .reduce(quote.cost(), BigDecimal::max);
     }
 
     private Account account(String id, long period) {

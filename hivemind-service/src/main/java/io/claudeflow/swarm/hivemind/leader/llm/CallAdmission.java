@@ -11,17 +11,20 @@ import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.llm.Costs;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +41,13 @@ final class CallAdmission {
     private final Budgets budgets;
     private final Verdicts verdicts;
     private final CallsInFlight inFlight = new CallsInFlight();
-    private final Map<String, Provider> providers = new HashMap<>();
+    private final CostEstimates estimates = new CostEstimates();
+    /** Sorted, so that the ordinary tier of a provider gets the requests of their common rate limit first. */
+    private final Map<String, Tier> tiers = new TreeMap<>();
+    private final Map<String, RateWindow> rates = new HashMap<>();
     private final Map<Long, Ticket> waiting = new HashMap<>();
     private final Map<StepKey, Long> waitingByStep = new HashMap<>();
+    private final Map<String, Long> waitingByAccount = new HashMap<>();
     /** The waiting calls of suspended steps. They are in no queue, and soon withdrawn, because their steps are told to stop. */
     private final Map<Long, Ticket> heldBack = new HashMap<>();
     /** The accounts whose lanes have to be reviewed. */
@@ -58,14 +65,21 @@ final class CallAdmission {
         void refuse(ModelCalls.Refusal refusal);
     }
 
-    private static final class Provider {
+    /** The calls of one provider in one tier. Those of the flex tier take minutes, so they must not fill the places of the ordinary ones. */
+    private static final class Tier {
         private final CallQueue queue = new CallQueue();
-        private final RateWindow rate = new RateWindow();
-        /** Null while the provider is not in use. */
+        private final RateWindow rate;
+        private final boolean flex;
+        /** Null while the tier is not in use. */
         private @Nullable CallLimit limit;
 
+        Tier(RateWindow rate, boolean flex) {
+            this.rate = rate;
+            this.flex = flex;
+        }
+
         CallLimit limit() {
-            limit = Objects.requireNonNullElseGet(limit, CallLimit::new);
+            limit = limit == null ? new CallLimit(!flex) : limit;
             return limit;
         }
     }
@@ -86,11 +100,16 @@ final class CallAdmission {
 
     /** Why the swarm's budget allows no more calls. */
     Optional<String> swarmBudgetSpent() {
-        return budgets.ofSwarm(swarmBudget).filter(Budgets.Budget::isSpent).map(budget -> budget.refusal().get());
+        return budgets.ofSwarm(swarmBudget).filter(Budgets.Budget::isSpent).map(budget -> budget.refusal().apply(""));
     }
 
-    private Provider provider(String id) {
-        return providers.computeIfAbsent(id, _ -> new Provider());
+    private Tier tier(ModelCalls.Request call) {
+        return tiers.computeIfAbsent(CallsInFlight.tier(call),
+                _ -> new Tier(rate(call.provider()), call.quote().inFlexTier()));
+    }
+
+    private RateWindow rate(String provider) {
+        return rates.computeIfAbsent(provider, _ -> new RateWindow());
     }
 
     /** Lets a call wait for its turn, or refuses it. Returns its task unless it was refused. */
@@ -103,19 +122,20 @@ final class CallAdmission {
             verdicts.refuse(new ModelCalls.Refusal(call.id(), e.code(), String.valueOf(e.getMessage())));
             return Optional.empty();
         }
-        var provider = provider(call.provider());
+        var tier = tier(call);
         var account = Account.of(task.uid());
         var subtask = task.spec().workflow().of(call.step().path());
         double share = StepModels.budgetShare(task, call.step().path());
         boolean continues = inFlight.asked(call.step());
         var ticket = new Ticket(call, account, task.spec().priority(),
-                continues ? provider.queue.earliest(account, share, call.since()) : call.since(), continues, share,
+                continues ? tier.queue.earliest(account, share, call.since()) : call.since(), continues, share,
                 subtask == null ? 0 : subtask.parallelism());
         waiting.put(call.id(), ticket);
         CallsInFlight.add(waitingByStep, call.step(), 1);
-        provider.queue.add(ticket);
-        provider.rate.hold(call.hold(), now);
-        provider.limit().allowAtLeast(ticket.parallelism());
+        CallsInFlight.add(waitingByAccount, account, 1);
+        tier.queue.add(ticket);
+        tier.rate.hold(call.hold(), now);
+        tier.limit().allowAtLeast(ticket.parallelism());
         changed.add(account);
         return Optional.of(task);
     }
@@ -123,14 +143,14 @@ final class CallAdmission {
     /** Counts a call as in flight that this leader has not admitted, or has forgotten. */
     void adopt(ModelCalls.Request call) {
         stopWaiting(call.id());
-        reserve(call);
+        reserve(call, new CostEstimates.Fits(estimates.worstCase(call), 0));
     }
 
     /** Counts the requests that an earlier leader has admitted. */
     void adopt(ModelCalls.Recent calls, long now) {
         long time = now - 1_000 * calls.secondsAgo();
         if (time < rateKnownAt) {
-            provider(calls.provider()).rate.startedEarlier(time, calls.calls());
+            rate(calls.provider()).startedEarlier(time, calls.calls());
         }
     }
 
@@ -139,8 +159,8 @@ final class CallAdmission {
         stopWaiting(id);
         var call = inFlight.remove(id);
         if (call != null) {
-            provider(call.provider()).limit().forget(id, now);
-            changed.add(Account.of(call.step().taskUid()));
+            tier(call.request()).limit().forget(id, now);
+            changed.add(Account.of(call.request().step().taskUid()));
         }
     }
 
@@ -148,7 +168,7 @@ final class CallAdmission {
         var ticket = waiting.get(id);
         if (ticket != null) {
             leave(ticket);
-            provider(ticket.call().provider()).queue.remove(ticket);
+            tier(ticket.call()).queue.remove(ticket);
             changed.add(ticket.account());
         }
     }
@@ -157,14 +177,15 @@ final class CallAdmission {
         waiting.remove(ticket.call().id());
         heldBack.remove(ticket.call().id());
         CallsInFlight.add(waitingByStep, ticket.call().step(), -1);
+        CallsInFlight.add(waitingByAccount, ticket.account(), -1);
     }
 
     /** Learns from the end of a call. The call keeps its reservation until it is {@link #recorded}. */
     void ended(ModelCalls.End call, long now) {
         stopWaiting(call.id());
-        for (var provider : providers.values()) {
-            provider.rate.ended(call.id(), now);
-            var limit = provider.limit;
+        rates.values().forEach(rate -> rate.ended(call.id(), now));
+        for (var tier : tiers.values()) {
+            var limit = tier.limit;
             if (limit == null) {
                 continue;
             }
@@ -180,25 +201,28 @@ final class CallAdmission {
 
     /** The ledger has the usage of that call. */
     void recorded(ModelCalls.End call, long now) {
-        inFlight.end(call.id(), now);
+        var ended = inFlight.end(call.id(), now);
+        if (ended != null) {
+            estimates.learn(ended.request(), ended.outputLimit(), call);
+        }
         changed.add(Account.of(call.taskUid()));
     }
 
     /** Starts and refuses the calls whose time has come. */
     void decide(long now) {
-        for (var provider : providers.values()) {
-            changed.forEach(account -> provider.queue.review(account, ticket -> examine(ticket, false, now)));
-            provider.queue.offer(ticket -> isOpen(provider, ticket, now) ? examine(ticket, true, now) : Turn.NEXT);
+        for (var tier : tiers.values()) {
+            changed.forEach(account -> tier.queue.review(account, ticket -> examine(ticket, false, now)));
+            tier.queue.offer(ticket -> isOpen(tier, ticket, now) ? examine(ticket, true, now) : Turn.NEXT);
         }
         changed.clear();
     }
 
-    private boolean isOpen(Provider provider, Ticket ticket, long now) {
+    private boolean isOpen(Tier tier, Ticket ticket, long now) {
         var perMinute = swarmBudget.requestsPerMinute();
         int slots = ticket.call().slots();
-        long calls = inFlight.count(ticket.call().provider());
-        return provider.rate.isOpen(perMinute, now) && (perMinute == null || now >= rateKnownAt)
-                && calls < provider.limit().allowed(ticket.parallelism()) && (slots == 0 || calls < slots);
+        long calls = inFlight.count(ticket.call());
+        return tier.rate.isOpen(perMinute, now) && (perMinute == null || now >= rateKnownAt)
+                && calls < tier.limit().allowed(ticket.parallelism()) && (slots == 0 || calls < slots);
     }
 
     /** @param mayStart whether it is the call's turn, and its provider takes another call */
@@ -211,10 +235,7 @@ final class CallAdmission {
         var limits = budgets.of(task, ticket, swarmBudget);
         for (var budget : limits) {
             if (budget.isSpent()) {
-                // The refusal may end the whole task, so it waits for the task's other calls.
-                return now < callsKnownAt || inFlight.hasUnstoredAnswers(ticket.account())
-                        ? Turn.PARKED
-                        : refuse(ticket, GatewayProtocol.BUDGET_SPENT, budget.refusal().get());
+                return refuseSpent(ticket, budget, "", now);
             }
         }
         if (isSuspended(call.step())) {
@@ -229,7 +250,30 @@ final class CallAdmission {
                 return budget.account().equals(Account.SWARM) ? Turn.NEXT : Turn.PARKED;
             }
         }
-        return mayStart ? start(ticket, task, limits, now) : Turn.NEXT;
+        var ofCost = limits.stream().filter(budget -> budget.unit() == Budgets.Unit.COST).findFirst();
+        return switch (ofCost.map(budget -> fit(ticket, budget))
+                .orElseGet(() -> new CostEstimates.Fits(estimates.worstCase(call), 0))) {
+            case CostEstimates.Fits fits ->
+                mayStart ? start(ticket, Budgets.shown(task, limits), fits, now) : Turn.NEXT;
+            case CostEstimates.Waits _ -> Turn.PARKED;
+            case CostEstimates.TooDear(double cost) -> refuseSpent(ticket, ofCost.orElseThrow(),
+                    ", and the next one may cost " + Costs.amount(BigDecimal.valueOf(cost), call.quote().currency()),
+                    now);
+        };
+    }
+
+    private CostEstimates.Fit fit(Ticket ticket, Budgets.Budget budget) {
+        var reserved = inFlight.reserved(budget);
+        long rivals = Math.min(waitingByAccount.getOrDefault(ticket.account(), 1L),
+                tier(ticket.call()).limit().capacity());
+        return estimates.fit(ticket.call(), budget.room() - reserved.doubleValue(), rivals, reserved.signum() == 0);
+    }
+
+    /** The refusal may end the whole task, so it waits for the task's other calls. */
+    private Turn refuseSpent(Ticket ticket, Budgets.Budget budget, String remark, long now) {
+        return now < callsKnownAt || inFlight.hasUnstoredAnswers(ticket.account())
+                ? Turn.PARKED
+                : refuse(ticket, GatewayProtocol.BUDGET_SPENT, budget.refusal().apply(remark));
     }
 
     private Turn refuse(Ticket ticket, ErrorCode code, String message) {
@@ -238,22 +282,23 @@ final class CallAdmission {
         return Turn.LEFT;
     }
 
-    private Turn start(Ticket ticket, Task task, List<Budgets.Budget> limits, long now) {
+    private Turn start(Ticket ticket, HivemindReply.CallAdmitted budget, CostEstimates.Fits fits, long now) {
         var call = ticket.call();
-        var provider = provider(call.provider());
+        var tier = tier(call);
         leave(ticket);
-        reserve(call);
-        provider.rate.started(call.id(), swarmBudget.requestsPerMinute() != null, now);
+        reserve(call, fits);
+        tier.rate.started(call.id(), swarmBudget.requestsPerMinute() != null, now);
         if (call.estimate() > 0) {
-            provider.limit().started(call.id(), task.uid(), ticket.parallelism(), now);
+            tier.limit().started(call.id(), call.step().taskUid(), ticket.parallelism(), now);
         }
-        verdicts.grant(new ModelCalls.Grant(call.id(), Budgets.shown(task, limits)));
+        verdicts.grant(new ModelCalls.Grant(call.id(), budget, fits.outputLimit()));
         return Turn.LEFT;
     }
 
-    private void reserve(ModelCalls.Request call) {
+    private void reserve(ModelCalls.Request call, CostEstimates.Fits fits) {
         if (call.estimate() > 0) {
-            inFlight.add(call, budgets.estimatedTokens(call), budgets.estimatedCost(call));
+            inFlight.add(new CallsInFlight.Call(call, budgets.estimatedTokens(call),
+                    BigDecimal.valueOf(fits.reserved()), fits.outputLimit()));
         }
     }
 
@@ -284,8 +329,8 @@ final class CallAdmission {
     /** How many calls the providers that are in use take at once. */
     int capacity() {
         int calls = 0;
-        for (var provider : providers.values()) {
-            calls += provider.limit == null ? 0 : provider.limit.capacity();
+        for (var tier : tiers.values()) {
+            calls += tier.limit == null ? 0 : tier.limit.capacity();
         }
         return calls == 0 ? CallLimit.DEFAULT_MAX : calls;
     }
@@ -300,18 +345,18 @@ final class CallAdmission {
         for (var ticket : List.copyOf(heldBack.values())) {
             if (!isSuspended(ticket.call().step())) {
                 heldBack.remove(ticket.call().id());
-                provider(ticket.call().provider()).queue.add(ticket);
+                tier(ticket.call()).queue.add(ticket);
                 changed.add(ticket.account());
             }
         }
-        for (var provider : providers.values()) {
-            if (provider.queue.hasWaiting()) {
+        for (var tier : tiers.values()) {
+            if (tier.queue.hasWaiting()) {
                 // A review under a spent budget leaves only the lanes that have calls in flight, so it does not meet the same lanes again and again.
                 if (now >= callsKnownAt) {
-                    changed.addAll(provider.queue.accounts(swarmBudgetSpent().isPresent()));
+                    changed.addAll(tier.queue.accounts(swarmBudgetSpent().isPresent()));
                 }
-            } else if (provider.limit != null && provider.limit.isIdle(now)) {
-                provider.limit = null;
+            } else if (tier.limit != null && tier.limit.isIdle(now)) {
+                tier.limit = null;
             }
         }
     }

@@ -34,6 +34,7 @@ final class CallLimit {
     private final TreeMap<Long, Call> inOrder = new TreeMap<>();
     /** The shortest latency of each task. Tasks differ in the length of their answers, so a call is compared only with calls of the same task. */
     private final Map<String, Long> quickestByTask = new HashMap<>();
+    private final boolean detectsQueues;
     private double limit = Double.POSITIVE_INFINITY;
     private int max = DEFAULT_MAX;
     private long nextCallNumber;
@@ -41,6 +42,11 @@ final class CallLimit {
     private int queuedInARow;
 
     private record Call(long number, String task, long start) {}
+
+    /** @param detectsQueues false if calls wait in a queue that others share, so that their latency says nothing about their number */
+    CallLimit(boolean detectsQueues) {
+        this.detectsQueues = detectsQueues;
+    }
 
     /** @param parallelism the parallelism of the caller's subtask, or 0 if it has none */
     int allowed(int parallelism) {
@@ -81,7 +87,7 @@ final class CallLimit {
         if (call == null) {
             return;
         }
-        boolean queued = isSlow(call, now) && calls.size() >= MIN_QUEUED_CALLS && !isOutOfOrder(call);
+        boolean queued = detectsQueues && isSlow(call, now) && calls.size() >= MIN_QUEUED_CALLS && !isOutOfOrder(call);
         queuedInARow = queued ? queuedInARow + 1 : 0;
         if (queuedInARow == QUEUED_IN_A_ROW) {
             queuedInARow = 0;

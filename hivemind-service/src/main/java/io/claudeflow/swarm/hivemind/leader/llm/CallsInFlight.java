@@ -3,6 +3,7 @@ package io.claudeflow.swarm.hivemind.leader.llm;
 import io.claudeflow.swarm.hivemind.ledger.llm.Account;
 import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
+import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,28 +18,30 @@ final class CallsInFlight {
     private final Map<Long, Call> calls = new HashMap<>();
     private final Map<String, Long> tokensByAccount = new HashMap<>();
     private final Map<String, BigDecimal> costByAccount = new HashMap<>();
-    private final Map<String, Long> countByProvider = new HashMap<>();
+    private final Map<String, Long> countByTier = new HashMap<>();
     private final Map<StepKey, Long> countByStep = new HashMap<>();
     /** The steps that have just been answered and may not have stored the answer yet, with the time. */
     private final Map<StepKey, Long> answered = new HashMap<>();
     private final Map<String, Long> answeredByAccount = new HashMap<>();
 
-    private record Call(ModelCalls.Request request, long tokens, BigDecimal cost) {}
+    /** @param outputLimit that of its grant */
+    record Call(ModelCalls.Request request, long tokens, BigDecimal cost, long outputLimit) {}
 
     /** Does nothing if the call is known. */
-    void add(ModelCalls.Request request, long tokens, BigDecimal cost) {
-        var added = new Call(request, tokens, cost);
-        if (calls.putIfAbsent(request.id(), added) == null) {
-            count(added, 1);
+    void add(Call call) {
+        if (calls.putIfAbsent(call.request().id(), call) == null) {
+            count(call, 1);
         }
     }
 
-    /** Removes a call that has had its answer. */
-    void end(long id, long now) {
-        var request = remove(id);
-        if (request != null && answered.put(request.step(), now) == null) {
-            add(answeredByAccount, Account.of(request.step().taskUid()), 1);
+    /** Removes a call that has had its answer. Returns null if it is not in flight. */
+    @Nullable
+    Call end(long id, long now) {
+        var call = remove(id);
+        if (call != null && answered.put(call.request().step(), now) == null) {
+            add(answeredByAccount, Account.of(call.request().step().taskUid()), 1);
         }
+        return call;
     }
 
     /** A step that asks again has stored its last answer. Returns whether it has just had one. */
@@ -51,13 +54,13 @@ final class CallsInFlight {
     }
 
     /** Returns null if the call is not in flight. */
-    ModelCalls.@Nullable Request remove(long id) {
+    @Nullable
+    Call remove(long id) {
         var call = calls.remove(id);
-        if (call == null) {
-            return null;
+        if (call != null) {
+            count(call, -1);
         }
-        count(call, -1);
-        return call.request();
+        return call;
     }
 
     private void count(Call call, int sign) {
@@ -65,7 +68,7 @@ final class CallsInFlight {
         var account = Account.of(step.taskUid());
         add(tokensByAccount, Account.SWARM, sign * call.tokens());
         add(tokensByAccount, account, sign * call.tokens());
-        add(countByProvider, call.request().provider(), sign);
+        add(countByTier, tier(call.request()), sign);
         add(countByStep, step, sign);
         var cost = costByAccount.getOrDefault(account, BigDecimal.ZERO)
                 .add(sign > 0 ? call.cost() : call.cost().negate());
@@ -90,8 +93,14 @@ final class CallsInFlight {
         return countByStep.containsKey(step);
     }
 
-    long count(String provider) {
-        return countByProvider.getOrDefault(provider, 0L);
+    /** The calls that have the provider and the tier of that one. */
+    long count(ModelCalls.Request call) {
+        return countByTier.getOrDefault(tier(call), 0L);
+    }
+
+    /** Names the provider of a call and its tier. */
+    static String tier(ModelCalls.Request call) {
+        return call.quote().inFlexTier() ? call.provider() + ModelUsage.FLEX : call.provider();
     }
 
     /** Whether an answer that is paid for would be lost if a task of that account ended now. */

@@ -15,6 +15,7 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.llm.CallQuote;
+import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import java.time.Duration;
@@ -115,7 +116,7 @@ class CallExchangesTest extends PromptFixture {
     void aRefusalOfTheProviderHoldsAllCallsBackAndReleasesThemByPriority() {
         call(gateway,
                 new ModelCalls.Request(1, new StepKey("low", "", 1), "c-coder-a", "p", 1, Duration.ofSeconds(5), 1,
-                        0, new CallQuote("m", null, null)));
+                        0, new CallQuote("m", null, null, CallQuote.Output.NONE)));
         call(gateway, request(2, "high"));
         call(gateway, request(3, "low"));
         runUntil(4_950);
@@ -151,6 +152,21 @@ class CallExchangesTest extends PromptFixture {
         runUntil(11_000);
 
         assertEquals(Map.of(1L, 0L, 2L, 10_050L), admitted);
+    }
+
+    @Test
+    void slowCallsOfTheFlexTierLeaveThePlacesOfOrdinaryOnes() {
+        var flex = new CallQuote("m" + ModelUsage.FLEX, null, null, CallQuote.Output.NONE);
+        // Without an earlier call, each would reserve 4,096 of the task's million tokens.
+        gateway.end(used(1_000, "high", 1));
+        IntStream.range(0, 300)
+                .forEach(
+                        id -> call(gateway, new ModelCalls.Request(id, new StepKey("high", "", 1), "c-coder-a", "p", id,
+                                Duration.ZERO, 1, 0, flex)));
+        call(gateway, request(300, "low"));
+
+        assertEquals(CallLimit.DEFAULT_MAX + 1, admitted.size());
+        assertTrue(admitted.containsKey(300L));
     }
 
     @Test

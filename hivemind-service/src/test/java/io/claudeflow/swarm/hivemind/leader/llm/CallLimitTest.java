@@ -11,7 +11,7 @@ import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class CallLimitTest {
-    private final CallLimit limit = new CallLimit();
+    private final CallLimit limit = new CallLimit(true);
     private final SplittableRandom random = new SplittableRandom(1);
     private long ids;
     private long now;
@@ -44,7 +44,7 @@ class CallLimitTest {
         assertEquals(256, run(2_000, 0, start -> start + 5_000));
         assertEquals(256, run(20_000, 0, start -> start + (long) (3_000 * Math.exp(random.nextGaussian()))));
         assertTrue(run(20_000, 0.05, start -> start + random.nextLong(4_000, 6_000)) > 245);
-        assertEquals(500, new CallLimit().allowed(500));
+        assertEquals(500, new CallLimit(true).allowed(500));
     }
 
     @Test

@@ -44,7 +44,7 @@ class CostLimitTest extends PromptFixture {
     }
 
     private Future<HivemindReply> callFor(String dollars) {
-        return call(new CallQuote("m", new BigDecimal(dollars), CostBasis.DOLLARS));
+        return call(new CallQuote("m", new BigDecimal(dollars), CostBasis.DOLLARS, CallQuote.Output.NONE));
     }
 
     private void end(long id, String dollars) {
@@ -67,8 +67,9 @@ class CostLimitTest extends PromptFixture {
 
     @Test
     void aCallWaitsWhileThoseInFlightMayCostTheRest() {
-        assertTrue(callFor("2").succeeded());
+        // A call reserves twice the quote for its prompt.
         assertTrue(callFor("1").succeeded());
+        assertTrue(callFor("0.5").succeeded());
         var third = callFor("0.1");
         assertFalse(third.isComplete());
 
@@ -77,8 +78,21 @@ class CostLimitTest extends PromptFixture {
     }
 
     @Test
+    void aCallThatWouldExceedTheLimitByFarIsRefusedBeforeItIsMade() {
+        end(100, "2.5");
+
+        var dear = callFor("0.8");
+        assertRefused(GatewayProtocol.BUDGET_SPENT, "the calls have cost $2.50, and the next one may cost $1.00)",
+                dear);
+        assertEquals(Optional.of(SpentBudget.TASK_COST), SpentBudget.namedIn(dear.cause().getMessage()));
+        assertTrue(callFor("0.4").succeeded());
+    }
+
+    @Test
     void aModelWithoutAPriceIsRefusedWithTheFix() {
-        assertRefused(GatewayProtocol.BUDGET_SPENT, "--price", call(new CallQuote("m", null, CostBasis.DOLLARS)));
-        assertRefused(GatewayProtocol.BUDGET_SPENT, "other llm.prices", call(new CallQuote("m", null, null)));
+        assertRefused(GatewayProtocol.BUDGET_SPENT, "--price",
+                call(new CallQuote("m", null, CostBasis.DOLLARS, CallQuote.Output.NONE)));
+        assertRefused(GatewayProtocol.BUDGET_SPENT, "other llm.prices",
+                call(new CallQuote("m", null, null, CallQuote.Output.NONE)));
     }
 }

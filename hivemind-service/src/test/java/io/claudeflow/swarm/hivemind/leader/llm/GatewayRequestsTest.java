@@ -39,7 +39,7 @@ class GatewayRequestsTest extends PromptFixture {
     private Future<HivemindReply> model(StepKey step, String agent, SwarmBudget budget) {
         gateway.budget = budget;
         return gateway.ask(new ModelCalls.Request(++ids, step, agent, "p", 0, Duration.ZERO, 0, 0,
-                new CallQuote("m", null, null))).map(ModelCalls.Grant::budget);
+                new CallQuote("m", null, null, CallQuote.Output.NONE))).map(ModelCalls.Grant::budget);
     }
 
     private Future<HivemindReply> tool(String server, String tool, boolean approve) {

@@ -43,7 +43,7 @@ abstract class PromptFixture extends TestLeader {
     /** A call of the agent that has no price. */
     static ModelCalls.Request request(long id, StepKey step, long estimate) {
         return new ModelCalls.Request(id, step, "c-coder-a", "p", id, Duration.ZERO, estimate, 0,
-                new CallQuote("m", null, null));
+                new CallQuote("m", null, null, CallQuote.Output.NONE));
     }
 
     static ModelCalls.End used(long id, String task, long tokens) {

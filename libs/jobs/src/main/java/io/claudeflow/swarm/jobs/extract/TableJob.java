@@ -319,7 +319,7 @@ final class TableJob implements Closeable {
         }
         if (!complete) {
             boolean spent = status.reason().equals(GatewayProtocol.BUDGET_SPENT.name())
-                    && loop.spenders().stream().anyMatch(TableBudget::isSpent);
+                    && (loop.isOverBudget() || loop.spenders().stream().anyMatch(TableBudget::isSpent));
             listener.say(
                     "To run the items without an answer, and write the table again: " + command("retry", name, file)
                             + (!spent

@@ -70,12 +70,6 @@ public final class GatewayProtocol {
      * @param flex whether its task asks for the {@link FlexTier}
      */
     public record Run(StepKey step, AgentModel.Choice choice, AgentModel.@Nullable Choice began, boolean flex) {
-        public Run {
-            // The leader gets the calls of all agents in one message, which a missing field must not spoil.
-            Objects.requireNonNull(step.taskUid());
-            Objects.requireNonNull(step.path());
-        }
-
         public String header() {
             return Base64.getUrlEncoder().encodeToString(Json.write(this).getBytes(StandardCharsets.UTF_8));
         }
@@ -83,8 +77,12 @@ public final class GatewayProtocol {
         /** Throws Invalid. */
         public static Run of(@Nullable String header) {
             try {
-                return Json.read(new String(Base64.getUrlDecoder().decode(Objects.requireNonNullElse(header, "")),
+                var run = Json.read(new String(Base64.getUrlDecoder().decode(Objects.requireNonNullElse(header, "")),
                         StandardCharsets.UTF_8), Run.class);
+                // The leader gets the calls of all agents in one message, which a missing field must not spoil.
+                Objects.requireNonNull(run.step().taskUid());
+                Objects.requireNonNull(run.step().path());
+                return run;
             } catch (IllegalArgumentException e) {
                 throw new SwarmException(ErrorCode.INVALID,
                         "call the gateway from a task, at $SWARM_AGENT_URL" + PREFIX, e);

@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
 import io.claudeflow.swarm.mesh.decision.DecisionSettings;
+import io.claudeflow.swarm.mesh.hivemind.ModelCalls.Summary;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TaskBudget;
 import java.time.Duration;
@@ -258,7 +259,7 @@ public sealed interface HivemindCommand {
      * @param withdrawn the ids of calls that will not be made
      * @param ended is repeated unchanged until an exchange is answered, because the ledger recognises each sum of usage by its first call
      */
-    record ExchangeCalls(long gateway, long number, SwarmBudget budget, ModelCalls.@Nullable Summary summary,
+    record ExchangeCalls(long gateway, long number, SwarmBudget budget, @Nullable Summary summary,
             List<ModelCalls.Request> asked, List<Long> withdrawn,
             List<ModelCalls.End> ended) implements HivemindCommand {
         public ExchangeCalls {

@@ -52,8 +52,12 @@ public final class ModelCalls {
     /** The calls that were admitted within one second. */
     public record Recent(String provider, long secondsAgo, long calls) {}
 
-    /** The call may go ahead. */
-    public record Grant(long id, HivemindReply.CallAdmitted budget) {}
+    /**
+     * The call may go ahead.
+     *
+     * @param outputLimit the tokens to which the gateway has to limit the answer, because the budget has no room for a longer one; 0: no limit
+     */
+    public record Grant(long id, HivemindReply.CallAdmitted budget, long outputLimit) {}
 
     /** The call may not be made: BudgetSpent, or Forbidden if its agent does not hold the step. */
     public record Refusal(long id, ErrorCode code, String message) {}

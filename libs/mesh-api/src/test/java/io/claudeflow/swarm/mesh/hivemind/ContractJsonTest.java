@@ -67,7 +67,7 @@ class ContractJsonTest {
                 new HivemindCommand.ExchangeCalls(1, 2, new SwarmBudget(9L, Duration.ofDays(1), 50),
                         new ModelCalls.Summary(List.of(), List.of(new ModelCalls.Recent("p", 3, 4))),
                         List.of(new ModelCalls.Request(1, STEP, "a-0", "p", 0, Duration.ZERO, 0, 0,
-                                new CallQuote("m", BigDecimal.ONE, "USD"))),
+                                new CallQuote("m", BigDecimal.ONE, "USD", CallQuote.Output.NONE))),
                         List.of(Long.MAX_VALUE),
                         List.of(new ModelCalls.End(1, "t", "", new TokenUsage(1, 2, 3, 4), 5, null, null, false,
                                 null))),
@@ -111,7 +111,7 @@ class ContractJsonTest {
                 new HivemindReply.StepDurations(List.of(new StepDuration("k", "a-0", "coder", 0, 1.5))),
                 new HivemindReply.Register("v", 3), new HivemindReply.CallAdmitted("n", 1, 2, null),
                 new HivemindReply.CallVerdicts(
-                        List.of(new ModelCalls.Grant(1, new HivemindReply.CallAdmitted("n", 1, 2, null))),
+                        List.of(new ModelCalls.Grant(1, new HivemindReply.CallAdmitted("n", 1, 2, null), 3)),
                         List.of(new ModelCalls.Refusal(2, ErrorCode.FORBIDDEN, "no")), true, ""),
                 new HivemindReply.Evidence("fails", "ok", "it passed", "", "", false),
                 new HivemindReply.FoundTasks(Set.of("t")),

@@ -33,16 +33,24 @@ final class CallCost {
                 + (target.fallback() ? " (" + target.provider().host() + ")" : "");
     }
 
-    /** It assumes that nothing is read from the cache. */
-    CallQuote quote(long inputTokens, Instant now) {
+    /**
+     * It assumes that nothing is read from the cache.
+     *
+     * @param leastLimit see {@link CallQuote.Output#leastLimit}
+     */
+    CallQuote quote(long inputTokens, long leastLimit, Instant now) {
+        var label = label(request.flex());
+        var currency = prices.inDollars() ? CostBasis.DOLLARS : null;
+        if (!request.generates()) {
+            return new CallQuote(label, BigDecimal.ZERO, currency, CallQuote.Output.NONE);
+        }
         var most = new TokenUsage(1, inputTokens, 0, request.maxOutput() > 0 ? request.maxOutput() : USUAL_OUTPUT);
-        var cost = request.generates()
-                ? prices.find(provider, request.model(), inputTokens, now)
-                        .map(known -> price(known, request.flex()))
-                        .map(price -> price.of(most, 0).max(price.of(most, inputTokens)))
-                        .orElse(null)
-                : BigDecimal.ZERO;
-        return new CallQuote(label(request.flex()), cost, prices.inDollars() ? CostBasis.DOLLARS : null);
+        return prices.find(provider, request.model(), inputTokens, now)
+                .map(known -> price(known, request.flex()))
+                .map(price -> new CallQuote(label, price.of(most, 0).max(price.of(most, inputTokens)), currency,
+                        new CallQuote.Output(most.output(), request.output().most(), leastLimit,
+                                price.output().doubleValue() / 1e6)))
+                .orElseGet(() -> new CallQuote(label, null, currency, CallQuote.Output.NONE));
     }
 
     /**

@@ -9,9 +9,7 @@ import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.gateway.Prices;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
-import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
-import io.claudeflow.swarm.mesh.llm.TokenUsage;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
@@ -20,10 +18,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerResponse;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -57,8 +53,9 @@ final class ModelCall {
     private final RetryRule retries;
     private final Instant waitingSince;
     private final WaitHints hints;
+    private final OutputLimit limit;
     private final Promise<Void> done = Promise.promise();
-    private HivemindReply.CallAdmitted admitted = new HivemindReply.CallAdmitted("", 0, 0, null);
+    private final CallSpending spending = new CallSpending();
     private @Nullable Long firstFailureNanos;
     private long lastFailureNanos;
     private long sentNanos;
@@ -66,8 +63,6 @@ final class ModelCall {
     private boolean overloaded;
     private Duration sleptBeforeRequest = Duration.ZERO;
     private @Nullable HttpClientRequest upstream;
-    private TokenUsage usage = TokenUsage.NONE;
-    private BigDecimal cost = BigDecimal.ZERO;
     private UsageMeter meter;
     private Admissions.@Nullable Turn turn;
     /** Whether the provider has begun to answer the present request. */
@@ -93,6 +88,7 @@ final class ModelCall {
         pricing = new CallCost(parts.prices(), target, request, flex);
         waitingSince = parts.admissions().now();
         hints = new WaitHints(parts, caller, provider, flex);
+        limit = new OutputLimit(parts.vertx(), request, provider.host());
     }
 
     /** Sends the answer or an error to the client, and then completes with true. Completes with false if the next provider has to answer instead. */
@@ -101,7 +97,11 @@ final class ModelCall {
         attempt(Duration.ZERO);
         long ticks = AlignedTimers.every(parts.vertx(), TICK_MILLIS, () -> {
             resendAfterSleep();
-            reportWait();
+            if (turn != null) {
+                hints.sent(parts.clock().nanos() - sentNanos);
+            } else if (!accepted) {
+                hints.waits();
+            }
             noteProviderWorking();
         });
         return done.future().transform(ended -> {
@@ -110,7 +110,7 @@ final class ModelCall {
             if (ended.failed()) {
                 fail(ended.cause());
             }
-            telemetry.end(admitted.task(), usage,
+            telemetry.end(spending.task(), spending.usage(),
                     outageStatus.orElse(ended.succeeded() || response.ended()
                             ? response.getStatusCode()
                             : caller.gone() ? CLIENT_LEFT : 502));
@@ -146,14 +146,6 @@ final class ModelCall {
         }
     }
 
-    private void reportWait() {
-        if (turn != null) {
-            hints.sent(parts.clock().nanos() - sentNanos);
-        } else if (!accepted) {
-            hints.waits();
-        }
-    }
-
     private boolean sleptSinceRequest() {
         return parts.clock().slept().minus(sleptBeforeRequest).compareTo(MIN_SLEEP_FOR_RESEND) >= 0;
     }
@@ -164,7 +156,7 @@ final class ModelCall {
         accepted = false;
         overloaded = false;
         long tokens = meter.estimate() + caller.attachmentTokens();
-        var quote = pricing.quote(Math.max(0, tokens - request.maxOutput()), parts.admissions().now());
+        var quote = pricing.quote(Math.max(0, tokens - request.maxOutput()), limit.least(), parts.admissions().now());
         requestId = Admissions.newId();
         parts.admissions()
                 .admit(new ModelCalls.Request(requestId, caller.run().step(), caller.agent(), provider.id(),
@@ -173,7 +165,7 @@ final class ModelCall {
                     turn = granted;
                     sentNanos = parts.clock().nanos();
                     sleptBeforeRequest = parts.clock().slept();
-                    admitted = granted.grant().budget();
+                    spending.admitted(granted.grant().budget());
                     parts.metrics().admitted(System.nanoTime() - admissionStartNanos);
                     if (caller.gone()) {
                         return Future.failedFuture(GatewayCaller.left());
@@ -183,8 +175,11 @@ final class ModelCall {
                         return endTurn(false).andThen(_ -> giveUp(outage.get())).mapEmpty();
                     }
                     flex.requireTier();
-                    return provider.send(new Provider.Call(request, caller.request().headers(), parts.timeout(),
-                            opened -> upstream = opened)).compose(this::onAnswer).mapEmpty();
+                    return limit.apply(granted.grant().outputLimit())
+                            .compose(limited -> provider.send(new Provider.Call(limited, caller.request().headers(),
+                                    parts.timeout(), opened -> upstream = opened)))
+                            .compose(this::onAnswer)
+                            .mapEmpty();
                 })
                 .onFailure(this::onNoAnswer);
         if (caller.gone()) {
@@ -206,13 +201,17 @@ final class ModelCall {
         meter.headers(answer.headers());
         return answer.body().onSuccess(body -> {
             var error = meter.answer(body);
-            if (error.isEmpty()) {
-                provider.availability().responded();
+            if (error.isPresent()) {
+                onErrorAnswer(answer, error.getAsInt(), body);
+                return;
             }
-            error.ifPresentOrElse(status -> onErrorAnswer(answer, status, body),
-                    () -> endTurn(true)
-                            .compose(_ -> copyResponseHead(answer).end(ErrorBodies.masked(body, parts.keys())))
-                            .onComplete(done));
+            provider.availability().responded();
+            if (limit.hasCut(body, meter.usage().output())) {
+                repeat(true);
+            } else {
+                endTurn(true).compose(_ -> copyResponseHead(answer).end(ErrorBodies.masked(body, parts.keys())))
+                        .onComplete(done);
+            }
         });
     }
 
@@ -241,17 +240,8 @@ final class ModelCall {
         GatewayProtocol.RESPONSE_HEADERS.stream()
                 .filter(answer.headers()::contains)
                 .forEach(name -> response.putHeader(name, answer.getHeader(name)));
-        if (admitted.limit() > 0 || admitted.cost() != null) {
-            response.putHeader(GatewayProtocol.SPENT, String.valueOf(spentShare()));
-        }
+        spending.share().ifPresent(share -> response.putHeader(GatewayProtocol.SPENT, String.valueOf(share)));
         return response.setStatusCode(answer.statusCode());
-    }
-
-    /** Of the tightest budget, with this call. */
-    private double spentShare() {
-        var money = admitted.cost();
-        return Math.max(admitted.limit() == 0 ? 0 : (double) (admitted.spent() + usage.tokens()) / admitted.limit(),
-                money == null ? 0 : money.spent().add(cost).doubleValue() / money.limit().doubleValue());
     }
 
     private void onErrorAnswer(HttpClientResponse answer, int sentStatus, Buffer error) {
@@ -261,6 +251,10 @@ final class ModelCall {
             var _ = endTurn(meter.counted());
             flex.pause(answer.headers(), body)
                     .ifPresentOrElse(this::attemptAfter, () -> giveUp(flex.exhausted()));
+            return;
+        }
+        if (limit.mayHaveCaused(sentStatus)) {
+            repeat(meter.counted());
             return;
         }
         int status = ProviderQuirks.isPassingLackOfCredit(sentStatus, body,
@@ -347,11 +341,16 @@ final class ModelCall {
         var pause = retries.pause(status, headers, body, Duration.ofNanos(now - firstFailureNanos));
         if (pause.isPresent() && status == RetryRule.TOO_MANY_REQUESTS) {
             // The leader holds back all calls to this provider, so that priorities apply afterwards.
-            attempt(pause.get());
+            attempt(RetryRule.askedPause(headers, body).orElseGet(() -> provider.answers().shorten(pause.get(), now)));
         } else {
             pause.ifPresent(this::attemptAfter);
         }
         return pause.isPresent();
+    }
+
+    private void repeat(boolean charged) {
+        upstream = null;
+        endTurn(charged).onComplete(_ -> attempt(Duration.ZERO));
     }
 
     private void attemptAfter(Duration pause) {
@@ -366,8 +365,7 @@ final class ModelCall {
             return Future.succeededFuture();
         }
         var used = pricing.charge(charged, meter, parts.admissions().now());
-        usage = usage.plus(used.usage());
-        cost = cost.add(Objects.requireNonNullElse(used.cost(), BigDecimal.ZERO));
+        spending.add(used);
         return parts.admissions()
                 .record(endingTurn, used, overloaded)
                 .timeout(LEDGER_TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param textBytes the length of the body, in which each file or picture counts as {@value #ATTACHMENT_BYTES}
  */
 record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, String model, boolean generates,
-        boolean hidesUsage, boolean flex, long maxOutput, String sha256, long textBytes) {
+        boolean hidesUsage, boolean flex, long maxOutput, Output output, String sha256, long textBytes) {
     /** The field of a request and of its answer with the tier, and its value for the flex tier. */
     static final String SERVICE_TIER = "service_tier";
     static final String FLEX = "flex";
@@ -59,6 +59,12 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
     private static final Set<String> API_PATHS = Stream.of(ModelApi.values())
             .map(ModelApi::path)
             .collect(Collectors.toUnmodifiableSet());
+    /** With these fields, a request may have effects at the provider, or the length of its answers depends on more than one limit. */
+    private static final List<String> NOT_LIMITABLE = List.of("tools", "functions", "mcp_servers", "web_search_options",
+            "conversation", "thinking", "n");
+    /** OpenAI's reasoning models refuse {@code max_tokens}, and many other servers know only that field. */
+    private static final Pattern OPENAI_HOST = Pattern.compile(".*\\.(openai|azure)\\.com");
+    private static final Pattern OPENAI_REASONER = Pattern.compile("(gpt-[5-9]|o\\d).*");
     private static final int MAX_CHOICES = 128;
     private static final Pattern SUBPATH = Pattern.compile("(/[\\w-]+)*");
     /** Keeps every number as it was written, and has no limit for a text beyond that of the body. */
@@ -71,9 +77,17 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
+    /**
+     * @param most the tokens of the longest answer that it is expected to get
+     * @param limitable whether the gateway may lower its limit, and send it again if the answer is cut off
+     */
+    record Output(long most, boolean limitable) {
+        static final Output UNKNOWN = new Output(ProviderQuirks.DEFAULT_MAX_TOKENS, false);
+    }
+
     private ModelRequest(ModelApi api, HttpMethod method, String path, byte[] body, String model, boolean generates,
-            boolean hidesUsage, boolean flex, long maxOutput) {
-        this(api, method, path, Buffer.buffer(body), model, generates, hidesUsage, flex, maxOutput,
+            boolean hidesUsage, boolean flex, long maxOutput, Output output) {
+        this(api, method, path, Buffer.buffer(body), model, generates, hidesUsage, flex, maxOutput, output,
                 HexFormat.of().formatHex(Sha256.digest(body.length).digest(body)), textBytes(body));
     }
 
@@ -90,7 +104,7 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
 
     /** A GET that costs nothing. */
     static ModelRequest get(ModelApi api, String path) {
-        return new ModelRequest(api, HttpMethod.GET, path, new byte[0], "", false, false, false, 0);
+        return new ModelRequest(api, HttpMethod.GET, path, new byte[0], "", false, false, false, 0, Output.UNKNOWN);
     }
 
     /** Whether any provider of its API can serve that path. Stored responses and the vectors of embeddings belong to one. */
@@ -112,7 +126,7 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
         if (method.equals(HttpMethod.POST) && path.equals(EMBEDDINGS)) {
             // The agent's model is not one for embeddings, so the request keeps its own.
             return new ModelRequest(ModelApi.CHAT, method, target, body.getBytes(), object(body).path("model").asText(),
-                    true, false, false, 0);
+                    true, false, false, 0, Output.UNKNOWN);
         }
         var api = api(path);
         var subpath = path.substring(api.path().length());
@@ -125,7 +139,7 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
         }
         if (body.length() == 0 && !generates) {
             return new ModelRequest(api, method, target, new byte[0], Objects.toString(choice.model(), ""), false,
-                    false, false, 0);
+                    false, false, 0, Output.UNKNOWN);
         }
         var fields = object(body);
         boolean hidesUsage = subpath.isEmpty() && complete(fields, api, choice);
@@ -135,10 +149,7 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
         if (flex && generates) {
             fields.put(SERVICE_TIER, FLEX);
         }
-        long maxOutput = 0;
-        for (var name : OUTPUT_LIMITS) {
-            maxOutput = Math.max(maxOutput, fields.path(name).asInt());
-        }
+        long maxOutput = outputLimit(fields);
         // Messages requires this field. Executor llm leaves it out, so that the options can set it.
         if (api == ModelApi.MESSAGES && subpath.isEmpty() && !fields.has("max_tokens")) {
             // Reserving the whole limit in a budget would let only a few calls run at once.
@@ -148,10 +159,41 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
         try {
             return new ModelRequest(api, method, target, JSON.writeValueAsBytes(fields), fields.path("model").asText(),
                     generates, hidesUsage, flex && generates,
-                    maxOutput * Math.clamp(fields.path("n").asInt(), 1, MAX_CHOICES));
+                    maxOutput * Math.clamp(fields.path("n").asInt(), 1, MAX_CHOICES), output(fields, subpath));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static Output output(ObjectNode fields, String subpath) {
+        long most = outputLimit(fields);
+        boolean limitable = subpath.isEmpty() && !fields.path("stream").asBoolean();
+        for (var name : NOT_LIMITABLE) {
+            limitable &= !fields.has(name);
+        }
+        return new Output(
+                (most > 0 ? most : Output.UNKNOWN.most()) * Math.clamp(fields.path("n").asInt(), 1, MAX_CHOICES),
+                limitable);
+    }
+
+    /** Returns 0 if the request has no limit. */
+    private static long outputLimit(ObjectNode fields) {
+        long limit = 0;
+        for (var name : OUTPUT_LIMITS) {
+            limit = Math.max(limit, fields.path(name).asInt());
+        }
+        return limit;
+    }
+
+    /** A copy with that limit on its answer, for the provider at that host. It parses the body again. */
+    ModelRequest limitedTo(long tokens, String host) throws IOException {
+        var fields = object(body);
+        var present = OUTPUT_LIMITS.stream().filter(fields::hasNonNull).toList();
+        boolean isOpenAi = OPENAI_HOST.matcher(host).matches() || OPENAI_REASONER.matcher(model).matches();
+        var usual = api == ModelApi.RESPONSES ? "max_output_tokens" : isOpenAi ? "max_completion_tokens" : "max_tokens";
+        (present.isEmpty() ? List.of(usual) : present).forEach(name -> fields.put(name, tokens));
+        return new ModelRequest(api, method, path, Buffer.buffer(JSON.writeValueAsBytes(fields)), model, generates,
+                hidesUsage, flex, maxOutput, output, sha256, textBytes);
     }
 
     private static ModelApi api(String path) {

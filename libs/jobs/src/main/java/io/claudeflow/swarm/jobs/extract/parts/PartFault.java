@@ -35,11 +35,22 @@ final class PartFault {
         if (task.number("status.rerun", 0) > 0) {
             return Optional.empty();
         }
+        return of(runs(swarm, task));
+    }
+
+    /** Whether the rest of the task's limit on the cost was too small for one of its calls. Blocks. */
+    static boolean lacksMoney(JobSwarm swarm, KubeObject task) throws InterruptedException {
+        return TableBudget.limits(task).cost() != null
+                && runs(swarm, task).stream().anyMatch(run -> run.path("spentBudget").asText().equals("TaskCost"));
+    }
+
+    /** Empty if the hive-mind no longer has them. */
+    private static List<JsonNode> runs(JobSwarm swarm, KubeObject task) throws InterruptedException {
         try {
-            return of(TaskRuns.runs(swarm.api(), new NamedTask(task.name(), task, swarm.cluster()), Map.of()));
+            return TaskRuns.runs(swarm.api(), new NamedTask(task.name(), task, swarm.cluster()), Map.of());
         } catch (SwarmException e) {
             if (e.code().equals(ErrorCode.NOT_FOUND)) {
-                return Optional.empty();
+                return List.of();
             }
             throw e;
         }

@@ -96,6 +96,11 @@ public final class PartLoop implements AutoCloseable {
         return stop;
     }
 
+    /** Whether the table has stopped because its own budget is spent. */
+    public boolean isOverBudget() {
+        return spent().equals(stop);
+    }
+
     /** Lets a part run again when its turn comes. */
     public void retry(int number, TaskRetry retry) {
         retries.put(number, retry);
@@ -183,13 +188,13 @@ public final class PartLoop implements AutoCloseable {
             start(number);
         }
         var task = await(number, true);
-        if (task != null && stop == null && concerned && hasFailed(task) && TableBudget.isSpent(task)) {
+        if (task != null && stop == null && concerned && hasFailed(task) && isSpent(task)) {
             // The unused budget of the next part becomes free only when that part has ended.
             var _ = await(number + 1, false);
             retry(number, FAILED_ITEMS);
             start(number);
             task = await(number, false);
-            if (task != null && hasFailed(task) && TableBudget.isSpent(task)) {
+            if (task != null && hasFailed(task) && isSpent(task)) {
                 halt(spent());
             }
         }
@@ -198,6 +203,10 @@ public final class PartLoop implements AutoCloseable {
         }
         // The message after an interruption names the followed tasks, so the last task stays followed.
         tasks().headMap(number, followed.contains(number + 1)).values().forEach(swarm.jobs()::forget);
+    }
+
+    private boolean isSpent(KubeObject task) throws InterruptedException {
+        return TableBudget.isSpent(task) || PartFault.lacksMoney(swarm, task);
     }
 
     private static boolean hasFailed(KubeObject task) {
