@@ -43,7 +43,9 @@ public record Change(Edit value, @Nullable String type, @Nullable Duration ttl, 
                 Objects.requireNonNullElse(priority, had.labels().priority()),
                 compression == null ? had.labels().compression() : compression,
                 Objects.requireNonNullElse(encryption, had.labels().encryption()));
-        return new Entry(after, labels, had.owner(), had.created(), time, ttl == null ? had.expires() : end(ttl, now));
+        // Unchanged labels are shared, so that the garbage collector has less to copy for a cached entry.
+        return new Entry(after, labels.equals(had.labels()) ? had.labels() : labels, had.owner(), had.created(), time,
+                ttl == null ? had.expires() : end(ttl, now));
     }
 
     private static @Nullable Instant end(Duration ttl, Instant now) {

@@ -2,6 +2,7 @@ package io.claudeflow.swarm.memory.entry;
 
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +26,13 @@ public record Labels(String type, List<String> tags, List<String> sharedWith, in
     /** The defaults. */
     public static final Labels NONE = new Labels("", List.of(), List.of(), ORDINARY);
 
+    private static final int MAX_WORD = 63;
     private static final int MAX_TAGS = 64;
     private static final int MAX_AGENTS = 256;
     private static final int MAX_PRIORITY = 100;
     /** Commas are excluded, so that a list of words fits into an HTTP header. */
-    private static final Pattern WORD = Pattern.compile("[\\p{Graph}&&[^,]]{1,63}", Pattern.UNICODE_CHARACTER_CLASS);
+    private static final Pattern WORD = Pattern.compile("[\\p{Graph}&&[^,]]{1," + MAX_WORD + "}",
+            Pattern.UNICODE_CHARACTER_CLASS);
 
     /** Throws Invalid with an explanation. */
     public Labels {
@@ -53,15 +56,28 @@ public record Labels(String type, List<String> tags, List<String> sharedWith, in
         if (words.isEmpty()) {
             return List.of();
         }
-        var distinct = words.stream().distinct().toList();
+        var distinct = List.copyOf(words.size() == 1 ? words : new LinkedHashSet<>(words));
         if (distinct.size() > most) {
             throw new SwarmException(ErrorCode.INVALID,
                     name + ": " + distinct.size() + " are too many; allowed are " + most);
         }
-        distinct.stream().filter(word -> !WORD.matcher(word).matches()).findFirst().ifPresent(word -> {
-            throw new SwarmException(ErrorCode.INVALID, name + ": '" + word
-                    + "' is not allowed; allowed are 1 to 63 characters, but no blanks and commas");
-        });
+        for (var word : distinct) {
+            if (!isPlainWord(word) && !WORD.matcher(word).matches()) {
+                throw new SwarmException(ErrorCode.INVALID, name + ": '" + word
+                        + "' is not allowed; allowed are 1 to 63 characters, but no blanks and commas");
+            }
+        }
         return distinct;
+    }
+
+    /** Whether it is a word in ASCII. Every read and write checks its labels, and the pattern is slow. */
+    private static boolean isPlainWord(String word) {
+        for (int at = 0; at < word.length(); at++) {
+            char character = word.charAt(at);
+            if (character <= ' ' || character > '~' || character == ',') {
+                return false;
+            }
+        }
+        return !word.isEmpty() && word.length() <= MAX_WORD;
     }
 }

@@ -28,7 +28,9 @@ public final class ChangeFeed implements Changes {
         if (change.position() != null) {
             position = change.position();
         }
-        Set.copyOf(readers).forEach(Runnable::run);
+        if (!readers.isEmpty()) {
+            Set.copyOf(readers).forEach(Runnable::run);
+        }
     }
 
     @Override

@@ -198,12 +198,7 @@ public final class Memory {
         // The first attempt uses cached entries. That is safe, because a write fails when the version has changed, and a request is
         // rejected only after a fresh read.
         boolean first = tries == TRIES;
-        var reads = operations.stream()
-                .map(Operation::id)
-                .map(id -> calls.wait("read", first ? store.recall(id) : store.reread(id)))
-                .toList();
-        return Future.all(reads).compose(read -> {
-            List<Optional<Stored>> found = read.list();
+        return before(operations, first).compose(found -> {
             var steps = new ArrayList<Step>(operations.size());
             try {
                 for (int at = 0; at < operations.size(); at++) {
@@ -220,6 +215,14 @@ public final class Memory {
                             ? Future.succeededFuture(written(steps, found, written.get()))
                             : again(caller, operations, tries - 1));
         });
+    }
+
+    private Future<List<Optional<Stored>>> before(List<Operation> operations, boolean cached) {
+        var found = new ArrayList<Future<Optional<Stored>>>(operations.size());
+        for (var operation : operations) {
+            found.add(calls.wait("read", cached ? store.recall(operation.id()) : store.reread(operation.id())));
+        }
+        return found.size() == 1 ? found.getFirst().map(List::of) : Future.all(found).map(all -> all.list());
     }
 
     private Step step(Caller caller, Operation operation, Optional<Stored> found) {

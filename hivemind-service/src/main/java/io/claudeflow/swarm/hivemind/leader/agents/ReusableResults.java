@@ -50,7 +50,8 @@ public record ReusableResults(LedgerView view, SharedMemory memory) {
     /** Null: the agent has not looked for missing rows, because the task has no sources. */
     private static @Nullable List<String> doubts(Sources reported) {
         return Optional.of(reported)
-                .filter(sources -> sources.getJsonBytes().size() <= ItemSources.MAX_LEDGER_BYTES)
+                .filter(sources -> !sources.getJsonBytes().isEmpty()
+                        && sources.getJsonBytes().size() <= ItemSources.MAX_LEDGER_BYTES)
                 .flatMap(sources -> ItemSources.parse(sources.getJson()))
                 .map(sources -> Objects.requireNonNullElse(sources.doubts(), List.<String>of()))
                 .orElse(null);

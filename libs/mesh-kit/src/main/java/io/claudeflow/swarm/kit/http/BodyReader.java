@@ -113,7 +113,7 @@ public final class BodyReader {
         private final Refusal refusal;
         private final Promise<Buffer> whole = Promise.promise();
         private final Buffer gathered = Buffer.buffer();
-        private final long timer;
+        private long timer = -1;
         private long length;
         private boolean full;
 
@@ -121,10 +121,17 @@ public final class BodyReader {
             this.request = request;
             this.most = most;
             this.refusal = refusal;
-            timer = vertx.setTimer(time.toMillis(), _ -> {
-                fail(new SwarmException(ErrorCode.REQUEST_TIMEOUT, refusal.late(time)));
-                abandon();
-            });
+            // Most bodies arrive together with their headers, and need no timer.
+            vertx.runOnContext(_ -> startTimer());
+        }
+
+        private void startTimer() {
+            if (!whole.future().isComplete()) {
+                timer = vertx.setTimer(time.toMillis(), _ -> {
+                    fail(new SwarmException(ErrorCode.REQUEST_TIMEOUT, refusal.late(time)));
+                    abandon();
+                });
+            }
         }
 
         void add(Buffer chunk) {

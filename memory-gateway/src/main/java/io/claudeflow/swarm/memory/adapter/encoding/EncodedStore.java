@@ -36,7 +36,9 @@ public final class EncodedStore extends ForwardingStore {
 
     @Override
     public Future<Optional<List<Stored>>> change(List<Step> steps) {
-        return store.change(steps.stream().map(this::encoded).toList())
+        var encoded = new ArrayList<Step>(steps.size());
+        steps.forEach(step -> encoded.add(encoded(step)));
+        return store.change(encoded)
                 .map(written -> written.map(kept -> asTheyCame(steps, kept)));
     }
 

@@ -26,6 +26,10 @@ public final class ContentType {
      * @param said the declared type; null: none
      */
     public static String of(@Nullable String said, byte[] value) {
+        if (JSON.equals(said)) {
+            JsonText.require("the value", value);
+            return JSON;
+        }
         if (said != null && !said.isBlank() && !said.equals(FORM)) {
             if (said.length() > MAX_LENGTH || said.chars().anyMatch(character -> character < ' ' || character > '~')) {
                 throw new SwarmException(ErrorCode.INVALID,

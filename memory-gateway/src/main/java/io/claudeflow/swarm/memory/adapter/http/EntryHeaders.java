@@ -116,8 +116,7 @@ final class EntryHeaders {
 
     /** The value of a header, joined by commas if it comes in several lines; null: the header is missing. */
     private static @Nullable String said(MultiMap headers, String name) {
-        var lines = headers.getAll(name);
-        return lines.isEmpty() ? null : String.join(",", lines);
+        return headers.contains(name) ? String.join(",", headers.getAll(name)) : null;
     }
 
     /**

@@ -59,6 +59,13 @@ final class EntryPath {
     }
 
     private static String decoded(String path, int from) {
+        int plain = from;
+        while (plain < path.length() && path.charAt(plain) != '%' && path.charAt(plain) <= '~') {
+            plain++;
+        }
+        if (plain == path.length()) {
+            return path.substring(from);
+        }
         var bytes = new ByteArrayOutputStream(path.length());
         try {
             for (int at = from; at < path.length(); at++) {

@@ -14,18 +14,18 @@ import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the stream of changes with blocking XREAD commands, on its own connection. After each reconnect it checks whether the last change
  * that it has read still exists, because a new primary may never have received it. A change is reported when most copies have it.
+ * The gateway's own writes are reported without being read, as long as no other change comes between them.
  */
 final class ChangeLog {
     private static final String STREAM = "#changes";
     private static final String BEGINNING = "0-0";
-    /** The longest time for which XREAD blocks. */
-    private static final int BLOCK_MS = 400;
     private static final int MAX_CHANGES = 1_000;
     /** The pause between two reads, so that changes in quick succession are read together. */
     private static final long PAUSE_MS = 5;
@@ -36,16 +36,24 @@ final class ChangeLog {
     private final Vertx vertx;
     private final Pipeline connection;
     private final KeptChanges kept;
+
+    /** The longest time for which XREAD blocks, in milliseconds. It leaves most of the deadline for the answer. */
     private final long block;
     private @Nullable Changes changes;
     private String last = BEGINNING;
     private boolean verified;
     private boolean closed;
 
+    /** Own writes have been reported since the last read, so the stream had nothing else a moment ago. */
+    private boolean current;
+
+    /** @param bytes the encoded entry */
+    record Written(EntryId id, long version, byte[] bytes) {}
+
     ChangeLog(Vertx vertx, Context context, StoreConfig config, Primary primary, KeptChanges kept) {
         this.vertx = vertx;
         this.kept = kept;
-        this.block = config.timeoutScale().of(BLOCK_MS);
+        this.block = config.deadline().toMillis() * 2 / 5;
         this.connection = new Pipeline(vertx, context, config, primary, Replicas.NONE, _ -> {
             verified = false;
             return Future.succeededFuture();
@@ -91,8 +99,33 @@ final class ChangeLog {
                 });
     }
 
+    /**
+     * Reports writes that most copies have, if they directly follow the last reported change. Otherwise they are read from the stream later.
+     *
+     * @param previous the position of the change before them
+     * @param first the number of the first one
+     */
+    void written(String previous, long first, List<Written> writes) {
+        var to = changes;
+        if (to == null || !previous.equals(last)) {
+            return;
+        }
+        current = true;
+        long number = first;
+        for (var write : writes) {
+            var head = Arrays.copyOf(write.bytes(), EntryCodec.headLength(write.bytes()));
+            last = number++ + "-" + write.version();
+            to.changed(new Changed(Kind.WRITTEN, write.id(), write.version(), () -> EntryCodec.readHead(head), last));
+        }
+    }
+
     private void read(Changes to) {
         if (closed) {
+            return;
+        }
+        if (current) {
+            current = false;
+            vertx.setTimer(PAUSE_MS, _ -> read(to));
             return;
         }
         (verified ? next(to) : verify(to))
@@ -115,6 +148,7 @@ final class ChangeLog {
 
     private Future<?> next(Changes to) {
 
+        long from = number(last);
         var read = connection.ask(Request.cmd(Command.XREAD)
                 .arg("COUNT")
                 .arg(MAX_CHANGES)
@@ -127,7 +161,12 @@ final class ChangeLog {
 
             if (answer != null) {
                 for (var change : answer.get(0).get(1)) {
-                    if (number(change.get(0).toString()) > upTo) {
+                    long number = number(change.get(0).toString());
+                    if (from < number && number <= number(last)) {
+                        // It is an own write, which was reported while this read was under way.
+                        continue;
+                    }
+                    if (number > upTo) {
                         return Future.failedFuture("too few copies have the next change");
                     }
                     tell(to, change);

@@ -6,7 +6,6 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.memory.adapter.codec.EntryCodec;
 import io.claudeflow.swarm.memory.entry.EntryId;
 import io.claudeflow.swarm.memory.entry.Listed;
-import io.claudeflow.swarm.memory.entry.MemoryCodes;
 import io.claudeflow.swarm.memory.entry.Stored;
 import io.claudeflow.swarm.memory.port.Changes;
 import io.claudeflow.swarm.memory.port.EntryStore;
@@ -22,10 +21,7 @@ import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import io.vertx.redis.client.ResponseType;
-import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RedisStore implements EntryStore {
     /** Entries longer than this, in bytes including metadata, use the connection for large values. */
-    private static final int SMALL = 65_536;
+    static final int SMALL = 65_536;
     private static final long SWEEP_MS = 1_000;
     private static final byte[] NOTHING = new byte[0];
 
@@ -53,9 +49,9 @@ public final class RedisStore implements EntryStore {
      * case.
      */
     private final Pipeline smallWrites;
-    private final Pipeline largeWrites;
     private final KeptChanges kept;
     private final ChangeLog log;
+    private final WriteBatches writes;
     private final PrimaryLease lease;
     private long timer;
 
@@ -75,9 +71,9 @@ public final class RedisStore implements EntryStore {
         var replicas = Replicas.of(config);
         boolean alone = replicas.needed() == 0;
         smallWrites = alone ? small : new Pipeline(vertx, context, config, primary, replicas, RedisStore::load);
-        largeWrites = alone ? large : smallWrites;
         kept = new KeptChanges(smallWrites, replicas);
         log = new ChangeLog(vertx, context, config, primary, kept);
+        writes = new WriteBatches(context, smallWrites, alone ? large : smallWrites, kept, log, clock);
         lease = new PrimaryLease(vertx, !alone && config.addresses().size() > 1, this::confirmPrimary);
         primary.follow(lease::moved);
     }
@@ -149,9 +145,9 @@ public final class RedisStore implements EntryStore {
     @Override
     public Future<Void> probe() {
         return smallWrites.probe(Script.PROBE.call(1).arg("#probe"))
-                .compose(answer -> done(answer)
+                .compose(answer -> answer.toString().equals("1")
                         ? Future.succeededFuture()
-                        : Future.failedFuture(new IllegalStateException("a probe that was not written")));
+                        : Future.failedFuture(WriteBatches.refusal(answer)));
     }
 
     @Override
@@ -199,48 +195,7 @@ public final class RedisStore implements EntryStore {
 
     @Override
     public Future<Optional<List<Stored>>> change(List<Step> steps) {
-        return lease.write(() -> send(steps));
-    }
-
-    private Future<Optional<List<Stored>>> send(List<Step> steps) {
-        var call = Script.CHANGE.call(steps.size());
-        steps.forEach(step -> call.arg(step.id().toString()));
-        var written = new ArrayList<Stored>(steps.size());
-        int length = 0;
-        for (var step : steps) {
-            call.arg(Buffer.buffer(version(step.expected())));
-            var entry = step.entry();
-            if (entry == null) {
-                call.arg(Buffer.buffer()).arg(Buffer.buffer());
-                continue;
-            }
-            // Derived from the clock, so that the version of a deleted entry is never used again.
-            long version = Math.max(step.expected() + 1, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
-            var bytes = EntryCodec.write(entry, version);
-            call.arg(Buffer.buffer(bytes));
-            call.arg(entry.expires() == null ? "" : String.valueOf(entry.expires().toEpochMilli()));
-            written.add(new Stored(entry, version, bytes.length));
-            length += bytes.length;
-        }
-        var asked = (length > SMALL ? largeWrites : smallWrites).ask(call);
-        kept.written();
-        return asked.map(answer -> done(answer) ? Optional.of(written) : Optional.empty());
-    }
-
-    private static byte[] version(long expected) {
-        return expected == NONE ? NOTHING : ByteBuffer.allocate(Long.BYTES).putLong(expected).array();
-    }
-
-    /** Whether the entries were written; false when one was not in the expected version. */
-    private static boolean done(Response answer) {
-        var words = answer.toString();
-        return switch (words) {
-            case "1" -> true;
-            case "0" -> false;
-            default -> throw words.contains("OOM") || words.contains("No space left")
-                    ? MemoryCodes.full()
-                    : new SwarmException(ErrorCode.UNAVAILABLE, "the memory's Redis refuses to write: " + words);
-        };
+        return lease.write(() -> writes.change(steps));
     }
 
     @Override

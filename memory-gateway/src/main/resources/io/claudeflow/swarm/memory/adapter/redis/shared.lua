@@ -20,12 +20,14 @@ local function head(key, entry)
   return #entry < length and redis.call('GETRANGE', key, 0, length - 1) or entry:sub(1, length)
 end
 
--- Every write runs this. Its constants are strings, because Redis would format a number again at each call.
-local function tell(what, key, entry)
-  local number = string.format('%d', redis.call('INCR', '#change'))
-  local version = string.format('%d', struct.unpack('>L', entry, 2))
-  redis.call('XADD', '#changes', 'MAXLEN', '~', '10000', number .. '-' .. version,
-    key, what .. head(key, entry))
+-- Appends the change with that number. Constants are strings, because Redis would format a number again at each call.
+local function tell(number, what, key, entry)
+  local position = string.format('%d-%d', number, (struct.unpack('>L', entry, 2)))
+  if number % 16 == 0 then
+    redis.call('XADD', '#changes', 'MAXLEN', '~', '10000', position, key, what .. head(key, entry))
+  else
+    redis.call('XADD', '#changes', position, key, what .. head(key, entry))
+  end
 end
 
 -- Answers in words what Redis has against it; nil: it is done.
@@ -39,7 +41,7 @@ local function remove(key, why)
     redis.call('ZREM', '#namespaces', namespace(key))
   end
   redis.call('ZREM', '#expiries', key)
-  if entry ~= '' then tell(why, key, entry) end
+  if entry ~= '' then tell(redis.call('INCR', '#change'), why, key, entry) end
 end
 
 

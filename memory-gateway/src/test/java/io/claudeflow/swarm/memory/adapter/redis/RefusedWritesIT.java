@@ -108,7 +108,7 @@ class RefusedWritesIT {
                 new FakeLeadershipLedger(), InstantSource.system()));
     }
 
-    private static String administer(ServerProcess redis, String commands) throws IOException {
+    static String administer(ServerProcess redis, String commands) throws IOException {
         var address = redis.address().split(":");
         try (var socket = new Socket(address[0], Integer.parseInt(address[1]))) {
             socket.getOutputStream()
