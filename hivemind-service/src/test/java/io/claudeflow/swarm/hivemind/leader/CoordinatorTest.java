@@ -129,8 +129,10 @@ class CoordinatorTest {
         while (!task("t").terminal()) {
             swarm.run(1);
         }
+        var end = ask(sinceAChange);
+        swarm.run(100);
         assertEquals(TaskPhase.CANCELLED,
-                assertInstanceOf(HivemindReply.TaskPage.class, ask(sinceAChange).result()).tasks().getFirst().phase());
+                assertInstanceOf(HivemindReply.TaskPage.class, end.result()).tasks().getFirst().phase());
     }
 
     @Test
