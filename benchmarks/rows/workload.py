@@ -85,7 +85,7 @@ class Provider:
         elif number:
             self.answered[number] = time.monotonic()
         values = json.dumps({"number": "30064443", "amount": number, "date": "2014-05-07"})
-        return completion(Request({"model": MODEL}), Reply(values) if item else Reply("", "date"))
+        return completion(Request({"model": MODEL, "messages": []}), Reply(values) if item else Reply("", "date"))
 
 
 def write_rows(folder: Path, count: int) -> Path:
