@@ -15,8 +15,10 @@ import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.mesh.memory.SpareUploads;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +50,31 @@ public record MemoryClient(ServiceClient service) implements AutoCloseable {
             }
         }
         return texts;
+    }
+
+    /** Reads up to {@link #MAX_BATCH} entries by their whole keys, and returns the values of those that exist in the namespace. */
+    public Map<String, byte[]> values(String namespace, List<String> keys) throws InterruptedException {
+        var prefix = namespace + "/";
+        var values = new HashMap<String, byte[]>();
+        for (var entry : entries(namespace,
+                keys.stream()
+                        .filter(key -> key.startsWith(prefix))
+                        .map(key -> key.substring(prefix.length()))
+                        .distinct()
+                        .toList())) {
+            values.put(prefix + entry.path("key").asText(), value(entry));
+        }
+        return values;
+    }
+
+    /** A value of the type JSON may lose its white space. */
+    private static byte[] value(JsonNode entry) {
+        if (entry.has("text")) {
+            return entry.path("text").asText().getBytes(StandardCharsets.UTF_8);
+        }
+        return entry.has("base64")
+                ? Base64.getDecoder().decode(entry.path("base64").asText())
+                : Json.bytes(entry.path("value"));
     }
 
     /** Reads up to {@link #MAX_BATCH} entries of a namespace, and returns those that exist, with their values. */

@@ -84,7 +84,7 @@ public final class ResultLoader {
         var memory = memories.get();
         try {
             StoredField.RESULT.complete(runs, memory::get, warnings);
-            StoredField.SOURCES.complete(runs, memory::get, warnings);
+            StoredField.SOURCES.completeInBatches(runs, memory, warnings);
             return upload.isEmpty() ? plain : RunContents.read(memory, upload, plain::withData);
         } catch (IOException e) {
             warnings.accept(

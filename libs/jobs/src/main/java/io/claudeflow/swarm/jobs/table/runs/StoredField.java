@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.claudeflow.swarm.client.caller.Phrases;
 import io.claudeflow.swarm.client.http.Json;
+import io.claudeflow.swarm.client.service.MemoryClient;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
+import io.claudeflow.swarm.mesh.agent.AgentVariables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -30,6 +32,13 @@ public enum StoredField {
         this.key = key;
         this.all = all;
         this.maxMebibytes = maxMebibytes;
+    }
+
+    /** Like {@link #complete}, with one request for many runs. It suits values that are short enough for a batch. */
+    public void completeInBatches(List<JsonNode> runs, MemoryClient memory, Consumer<String> warnings)
+            throws InterruptedException {
+        var keys = runs.stream().filter(run -> run.has(key)).map(run -> run.path(key).asText()).toList();
+        complete(runs, new ReadAhead(keys, some -> memory.values(AgentVariables.RESULTS, some), memory::get), warnings);
     }
 
     /** Replaces the shortened value in each run that has the key of a whole value, and warns of the values that stay shortened. */
