@@ -9,9 +9,11 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Checks whether the store accepts writes, by writing a small value every second, and sooner after a failure. */
+/** Checks whether the store accepts writes, by writing a small value every three seconds, and sooner after a failure. */
 public final class WriteProbe {
-    private static final long PERIOD_MS = 1_000;
+    /** Each write makes all copies write to their disks. A swarm with longer timeouts scales {@link #SCALED_PERIOD_MS} instead. */
+    private static final long PERIOD_MS = 3_000;
+    private static final long SCALED_PERIOD_MS = 1_000;
     private static final long AGAIN_MS = 50;
     /** The pause between attempts until the first one succeeds. Quicker retries would slow down a swarm that is starting. */
     private static final long STARTING_MS = 500;
@@ -31,7 +33,7 @@ public final class WriteProbe {
     public WriteProbe(Vertx vertx, Supplier<Future<Void>> write, TimeoutScale timeoutScale) {
         this.vertx = vertx;
         this.write = write;
-        period = timeoutScale.of(PERIOD_MS);
+        period = Math.max(PERIOD_MS, timeoutScale.of(SCALED_PERIOD_MS));
         acknowledged = System.nanoTime() - latest();
     }
 

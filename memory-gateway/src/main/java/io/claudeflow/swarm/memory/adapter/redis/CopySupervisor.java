@@ -30,6 +30,14 @@ import org.slf4j.event.Level;
 final class CopySupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(CopySupervisor.class);
     private static final long PERIOD_MS = 250;
+    /** A copy is at rest when it has served for this long without any change of its entries or its replication. */
+    private static final Duration REST_AFTER = Duration.ofSeconds(10);
+    /** The period of a replica at rest. It has to stay well below the second in which a {@link ReplacementMarker} is written. */
+    private static final long REPLICA_REST_MS = 500;
+    /** The primary can be checked less often, because its replicas notice when it fails. */
+    private static final long PRIMARY_REST_MS = 1_000;
+    /** A copy at rest reads the ledger this often, also if it is the primary. It is well below {@link #CUT_OFF}. */
+    private static final Duration REST_LEDGER_PERIOD = Duration.ofMillis(1_900);
     /** The period while this copy waits for others, or while its Redis does not answer. */
     private static final long WAITING_MS = 50;
     /** A replica that serves reads the ledger this often, unless its Redis reports a change, such as the loss of its primary. */
@@ -52,8 +60,11 @@ final class CopySupervisor {
     private final TimeoutScale timeoutScale;
 
     private long startingUntil = System.nanoTime() + SWARM_START.toNanos();
-    /** The copy's state at the last reading of the ledger; null unless it was a replica that serves. */
+    /** The copy's state at the last reading of the ledger; null unless it served. */
     private @Nullable Copy serving;
+    /** The copy's state at the last check, and since when it has had that state. */
+    private @Nullable Copy latest;
+    private long changed = System.nanoTime();
     private boolean stopped;
     private String complaint = "";
     private long epoch = -1;
@@ -130,15 +141,33 @@ final class CopySupervisor {
         if (done.failed()) {
             return starting() ? 2 * PERIOD_MS : WAITING_MS;
         }
-        return done.result()
-                ? AT_ONCE_MS
-                : state() == State.SERVES ? AlignedTimers.next(timeoutScale.of(PERIOD_MS)) : WAITING_MS;
+        return done.result() ? AT_ONCE_MS : state() == State.SERVES ? AlignedTimers.next(servingPeriod()) : WAITING_MS;
+    }
+
+    private long servingPeriod() {
+        long period = timeoutScale.of(PERIOD_MS);
+        if (serving == null || !atRest()) {
+            return period;
+        }
+        return Math.max(period, serving.role() == Role.PRIMARY ? PRIMARY_REST_MS : REPLICA_REST_MS);
+    }
+
+    private boolean atRest() {
+        return serving != null && System.nanoTime() - changed > REST_AFTER.toNanos();
+    }
+
+    private boolean ledgerIsDue(Copy copy) {
+        var period = atRest() ? REST_LEDGER_PERIOD : copy.role() == Role.REPLICA ? LEDGER_PERIOD : Duration.ZERO;
+        return serving == null || !serving.replicatesLike(copy) || System.nanoTime() - ledgerRead >= period.toNanos();
     }
 
     /** Checks the copy and acts; true when something was done. */
     private Future<Boolean> supervise(Copy copy) {
-        if (serving != null && serving.replicatesLike(copy)
-                && System.nanoTime() - ledgerRead < LEDGER_PERIOD.toNanos()) {
+        if (!copy.equals(latest)) {
+            latest = copy;
+            changed = System.nanoTime();
+        }
+        if (!ledgerIsDue(copy)) {
             return Future.succeededFuture(false);
         }
         serving = null;
@@ -202,7 +231,7 @@ final class CopySupervisor {
     private Future<Boolean> act(Edition read, Copy copy, boolean led, Action action) {
         boolean serves = action instanceof Action.Stay && (copy.role() == Role.PRIMARY || led && copy.linked());
         standing = new Standing(serves ? State.SERVES : State.WAITS, System.nanoTime());
-        serving = serves && copy.role() == Role.REPLICA ? copy : null;
+        serving = serves ? copy : null;
         if (!(action instanceof Action.Stay)) {
             LOG.atInfo().addKeyValue("redis", redis).addKeyValue("next", action).log("acting");
         }

@@ -34,6 +34,8 @@ final class Pipeline {
     /** The maximum number of unanswered requests. */
     private static final int MAX_OUTSTANDING_REQUESTS = 8_192;
     private static final long PAUSE_MS = 100;
+    /** If a batch waits longer than this for the replicas, they may have left the primary. */
+    private static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Vertx vertx;
     private final Context context;
@@ -49,6 +51,7 @@ final class Pipeline {
     private int outstanding;
     /** A batch is waiting for replicas; requests that arrive meanwhile are sent together after it. */
     private boolean waiting;
+    private long sentNanos;
     /**
      * Too few replicas have acknowledged the last batch in time. No other writes are sent until they have acknowledged a {@link #probe}.
      */
@@ -73,6 +76,9 @@ final class Pipeline {
         this.replicas = replicas;
         this.prepare = prepare;
         primary.follow(this::moved);
+        if (replicas.needed() > 0) {
+            primary.confirmedBy(this::acknowledgedWithoutDelay);
+        }
     }
 
     private void moved() {
@@ -196,6 +202,10 @@ final class Pipeline {
         return !unacknowledged;
     }
 
+    private boolean acknowledgedWithoutDelay() {
+        return connected() && acknowledged() && (!waiting || System.nanoTime() - sentNanos < DELAY_NANOS);
+    }
+
     /** Ends the batch that is being gathered. */
     private List<Question> take() {
         var questions = gathered;
@@ -220,6 +230,7 @@ final class Pipeline {
             return;
         }
         waiting = replicas.needed() > 0;
+        sentNanos = System.nanoTime();
         to.batch(requests(questions))
                 .timeout(config.deadline().toMillis(), TimeUnit.MILLISECONDS)
                 .onSuccess(answers -> answer(questions, answers))

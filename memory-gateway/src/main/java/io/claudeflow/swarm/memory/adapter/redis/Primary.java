@@ -13,20 +13,24 @@ import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.Request;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the Redis server that accepts writes: the only one, or the one that the ledger names as primary. The ledger is read twice a second.
+ * Finds the Redis server that accepts writes: the only one, or the one that the ledger names as primary. The ledger is read twice a second,
+ * but only every five seconds while most copies acknowledge writes without delay, because copies detach before they elect another primary.
  *
  * <p>Used on one Vert.x context.
  */
 final class Primary {
     private static final Logger LOG = LoggerFactory.getLogger(Primary.class);
     private static final long PERIOD_MS = 500;
+    private static final long CONFIRMED_NANOS = Duration.ofSeconds(5).toNanos();
     /** As long as there is none. */
     private static final long NONE_MS = 250;
 
@@ -35,6 +39,8 @@ final class Primary {
     private final long period;
     private final boolean alone;
     private final List<Runnable> followers = new ArrayList<>();
+    private BooleanSupplier confirmed = () -> false;
+    private long readNanos = System.nanoTime();
     private @Nullable String address;
     private long epoch;
     private boolean closed;
@@ -52,12 +58,19 @@ final class Primary {
         followers.add(moved);
     }
 
+    /** @param acknowledged whether most copies acknowledge the writes to the present primary without delay */
+    void confirmedBy(BooleanSupplier acknowledged) {
+        confirmed = acknowledged;
+    }
+
     /** Starts to read the ledger periodically. */
     void open() {
         if (alone || closed) {
             return;
         }
-        look().onComplete(_ -> vertx.setTimer(address == null ? NONE_MS : AlignedTimers.next(period), _ -> open()));
+        boolean due = !confirmed.getAsBoolean() || System.nanoTime() - readNanos >= CONFIRMED_NANOS;
+        (due ? look() : Future.succeededFuture())
+                .onComplete(_ -> vertx.setTimer(address == null ? NONE_MS : AlignedTimers.next(period), _ -> open()));
     }
 
     /** Reads the ledger, and follows the primary that it names. */
@@ -66,6 +79,7 @@ final class Primary {
     }
 
     private void named(Leadership leadership) {
+        readNanos = System.nanoTime();
         var primary = leadership.primary();
         if (closed || primary == null || leadership.epoch() == epoch) {
             return;
