@@ -37,6 +37,8 @@ final class GrpcConnection implements Gateway.Connection {
     private @Nullable GrpcClientResponse<AgentFrames, GatewayFrames> incoming;
     private long pendingBytes;
     private long untaken;
+    /** The interval of the agent's heartbeats; 0 before the welcome. */
+    private long heartbeatMillis;
     private boolean written;
     private boolean closed;
 
@@ -64,7 +66,7 @@ final class GrpcConnection implements Gateway.Connection {
         incoming = response;
         response.handler(frames -> {
             keepAlive.heard();
-            frames.getFramesList().stream().filter(GatewayFrame::hasWelcome).forEach(this::welcomed);
+            frames.getFramesList().forEach(this::heard);
             if (!closed) {
                 listener.frames(frames.getFramesList());
             }
@@ -79,9 +81,24 @@ final class GrpcConnection implements Gateway.Connection {
     }
 
     /** With rare heartbeats and a long lease, the gateway is not asked more often whether it is there, and has longer to answer. */
-    private void welcomed(GatewayFrame frame) {
-        keepAlive.quiet(Math.max(1, frame.getWelcome().getHeartbeatMillis() / 2));
-        keepAlive.patience(frame.getWelcome().getFenceMillis() / 4);
+    private void heard(GatewayFrame frame) {
+        if (frame.hasWelcome()) {
+            heartbeatMillis = frame.getWelcome().getHeartbeatMillis();
+            keepAlive.patience(frame.getWelcome().getFenceMillis() / 4);
+        }
+        if (!frame.hasLeaseGrant()) {
+            watchGateway(true);
+        }
+    }
+
+    /**
+     * An agent with steps pings between its heartbeats, so that it finds another gateway long before its lease ends. An idle agent pings only when
+     * the answer to a heartbeat is late.
+     */
+    private void watchGateway(boolean working) {
+        if (heartbeatMillis > 0) {
+            keepAlive.quiet(Math.max(1, working ? heartbeatMillis / 2 : heartbeatMillis * 5 / 4));
+        }
     }
 
     @Override
@@ -102,6 +119,9 @@ final class GrpcConnection implements Gateway.Connection {
     public void send(AgentFrame frame) {
         if (closed) {
             return;
+        }
+        if (frame.hasHeartbeat()) {
+            watchGateway(frame.getHeartbeat().getRunning() > 0);
         }
         long size = frame.getSerializedSize();
         if (pendingBytes + size > GATHERED) {

@@ -23,6 +23,7 @@ public final class KeepAlive {
     private long patience = ANSWER_TIMEOUT_MILLIS;
     private long heard = now();
     private long timer;
+    private boolean pinging;
 
     /** @param dead called once, when the peer has not answered a ping in time */
     public KeepAlive(Vertx vertx, HttpConnection connection, Runnable dead) {
@@ -37,9 +38,13 @@ public final class KeepAlive {
         heard = now();
     }
 
-    /** Sets the silence after which the peer is pinged, in milliseconds. */
+    /** Sets the silence after which the peer is pinged, in milliseconds. A shorter time applies to the present silence too. */
     public void quiet(long millis) {
+        boolean shorter = millis < quiet;
         quiet = millis;
+        if (shorter && !pinging && vertx.cancelTimer(timer)) {
+            listen();
+        }
     }
 
     /** Sets how long the answer to a ping may take, in milliseconds. It is never less than the default, a second. */
@@ -52,6 +57,7 @@ public final class KeepAlive {
     }
 
     private void listen() {
+        pinging = false;
         timer = vertx.setTimer(Math.max(1, heard + quiet - now()), _ -> {
             if (heard + quiet > now()) {
                 listen();
@@ -62,6 +68,7 @@ public final class KeepAlive {
     }
 
     private void ping() {
+        pinging = true;
         long asked = now();
         // A failed ping needs no handling, because the timeout covers it.
         connection.ping(Buffer.buffer(8).appendLong(asked)).onSuccess(_ -> heard()).onFailure(_ -> {});
