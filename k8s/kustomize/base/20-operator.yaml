@@ -55,8 +55,9 @@ spec:
           failureThreshold: 12
         readinessProbe:
           httpGet: {path: /readyz, port: 8080}
-          periodSeconds: 2
+          periodSeconds: 5
           timeoutSeconds: 2
+          failureThreshold: 2
         resources:
           requests: {cpu: 50m, memory: 192Mi}
         securityContext:

@@ -102,8 +102,9 @@ spec:
           failureThreshold: 12
         readinessProbe:
           httpGet: {path: /readyz, port: 8080}
-          periodSeconds: 2
+          periodSeconds: 5
           timeoutSeconds: 2
+          failureThreshold: 2
         resources: {{- toYaml .Values.resources | nindent 10 }}
         securityContext:
           allowPrivilegeEscalation: false

@@ -703,11 +703,11 @@ spec:
           name: "metrics"
           protocol: "TCP"
         readinessProbe:
-          failureThreshold: 3
+          failureThreshold: 2
           httpGet:
             path: "/readyz"
             port: 9090
-          periodSeconds: 2
+          periodSeconds: 5
           timeoutSeconds: 2
         resources:
           limits:
@@ -913,6 +913,8 @@ spec:
         - "noeviction"
         - "--save"
         - ""
+        - "--hz"
+        - "2"
         - "--appendonly"
         - "yes"
         - "--appendfsync"
@@ -960,7 +962,8 @@ spec:
           name: "redis"
           protocol: "TCP"
         readinessProbe:
-          periodSeconds: 2
+          failureThreshold: 2
+          periodSeconds: 5
           tcpSocket:
             port: 6379
         resources:
@@ -1036,11 +1039,11 @@ spec:
           name: "metrics"
           protocol: "TCP"
         readinessProbe:
-          failureThreshold: 3
+          failureThreshold: 2
           httpGet:
             path: "/readyz"
             port: 9090
-          periodSeconds: 2
+          periodSeconds: 5
           timeoutSeconds: 2
         resources:
           limits:
@@ -1218,11 +1221,11 @@ spec:
           name: "metrics"
           protocol: "TCP"
         readinessProbe:
-          failureThreshold: 3
+          failureThreshold: 2
           httpGet:
             path: "/readyz"
             port: 9090
-          periodSeconds: 2
+          periodSeconds: 5
           timeoutSeconds: 2
         resources:
           limits:
@@ -1465,11 +1468,11 @@ spec:
           name: "metrics"
           protocol: "TCP"
         readinessProbe:
-          failureThreshold: 3
+          failureThreshold: 2
           httpGet:
             path: "/readyz"
             port: 9090
-          periodSeconds: 2
+          periodSeconds: 5
           timeoutSeconds: 2
         resources:
           limits:
@@ -1639,11 +1642,11 @@ spec:
           name: "metrics"
           protocol: "TCP"
         readinessProbe:
-          failureThreshold: 3
+          failureThreshold: 2
           httpGet:
             path: "/readyz"
             port: 9090
-          periodSeconds: 2
+          periodSeconds: 5
           timeoutSeconds: 2
         resources:
           limits:
@@ -1764,11 +1767,11 @@ spec:
           name: "metrics"
           protocol: "TCP"
         readinessProbe:
-          failureThreshold: 3
+          failureThreshold: 2
           httpGet:
             path: "/readyz"
             port: 9090
-          periodSeconds: 2
+          periodSeconds: 5
           timeoutSeconds: 2
         resources:
           limits:

@@ -93,9 +93,9 @@ public final class PodParts {
                 .build();
     }
 
-    /** Readiness probe, for rollouts and disruption budgets. */
+    /** Readiness probe, for rollouts and disruption budgets. Each probe opens a connection, which is much of the work of an idle pod. */
     public static Probe readiness(int port) {
-        return probe("/readyz", port).withPeriodSeconds(2).withFailureThreshold(3).build();
+        return probe("/readyz", port).withPeriodSeconds(5).withFailureThreshold(2).build();
     }
 
     private static ProbeBuilder probe(String path, int port) {
