@@ -115,7 +115,7 @@ class PackageIT {
                 while [ -e ~/.cache/swarm/*/training-1/swarm ]; do sleep 1; done
                 ls ~/.cache/swarm/*
                 echo "failed: [$(grep -h 'exit code' ~/.cache/swarm/*/training-1/log)]"
-                """).inOrder("-client.aot", "-up.aot", "failed: []");
+                """).inOrder("-client.aot", "-converter.aot", "-up.aot", "failed: []");
     }
 
     /** Like a Mac, it binds only aliases of the loopback address, and has no setsid. Needs a C compiler. */
