@@ -21,7 +21,7 @@ Inside other jars
 <#noparse>
 info.picocli:picocli:${picocli.version} (Apache-2.0) https://picocli.info is compiled into swarm-cli.
 </#noparse>
-ONNX Runtime Web 1.27.0 (MIT) https://onnxruntime.ai is in neural-service.
+ONNX Runtime Web 1.31.1 (MIT) https://onnxruntime.ai is in neural-service.
 Redis 6.2.6, 6.2.7 and, for Windows, 5.0.14.1 (BSD-3-Clause) https://redis.io are in embedded-redis.
 Parts of the API definitions of Kubernetes, etcd, KServe and ONNX (Apache-2.0) are in local-cluster, memory-gateway and neural-service.
 The prices of genai-prices (MIT) https://github.com/pydantic/genai-prices are in mesh-api.
