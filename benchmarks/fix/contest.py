@@ -93,7 +93,7 @@ def program(name: str, advice: str) -> str:
 
 
 def peer_program() -> str:
-    return program("mini", "install it with 'pipx install mini-swe-agent==2.4.6', or add --only swarm")
+    return program("mini", "install it with 'pipx install mini-swe-agent==3.1.0', or add --only swarm")
 
 
 def top_folder(folder: Path) -> Path:

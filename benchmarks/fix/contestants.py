@@ -181,9 +181,8 @@ class Peer:
 
     def collect(self, attempt: Attempt, conversation: Path) -> Work:
         self.git(attempt, "add", "--all")
-        stored = json.loads(conversation.read_text())
-        info = stored["info"]
-        usages = [message["extra"]["response"]["usage"] for message in stored["messages"] if "response" in message.get("extra", {})]
+        info = json.loads(conversation.read_text())["info"]
+        usages = info["usages"]
         patch = self.git(attempt, "diff", "--cached", "--binary")
-        return Work(patch, info["answers"], info["model_stats"]["instance_cost"], info["exit_status"],
+        return Work(patch, len(usages), info["model_stats"]["instance_cost"], info["exit_status"],
                     sum(usage["prompt_tokens"] for usage in usages), sum(usage["completion_tokens"] for usage in usages))

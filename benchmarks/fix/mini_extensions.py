@@ -1,6 +1,7 @@
 """What the benchmark adds to mini-swe-agent, which loads this module. Its prompts, its tool and its loop stay as they are."""
 import json
 import os
+import sys
 from typing import Any
 
 from minisweagent.agents.default import DefaultAgent
@@ -11,6 +12,14 @@ class Model(LitellmModel):  # type: ignore[misc]
     def __init__(self, *, price: str | None, **settings: Any) -> None:
         super().__init__(**settings)
         self.price = [float(number) for number in price.split(",")] if price else None
+
+    @property
+    def context_window(self) -> Any:
+        """The peer refuses a model whose context it does not know. Such a model gets the whole conversation instead."""
+        try:
+            return super().context_window
+        except ValueError:
+            return sys.maxsize
 
     def _calculate_cost(self, response: Any) -> Any:
         """As in the swarm, the provider's own figure comes first, then the user's price, and then a table."""
@@ -39,7 +48,8 @@ class Agent(DefaultAgent):  # type: ignore[misc]
         if self.stored:
             self.messages = [message for message in self.stored["messages"] if message["role"] != "exit"]
             self.cost = self.stored["info"]["model_stats"]["instance_cost"]
-            self.n_calls = self.answers()
+            self.n_calls = len(self.responses())
+            self.context.start = self.stored["info"]["context"]["start"]
             self.stored = None
         # The commands of the last answer were interrupted, so they run again.
         if self.messages[-1]["role"] == "assistant":
@@ -48,11 +58,15 @@ class Agent(DefaultAgent):  # type: ignore[misc]
         self.save(self.config.output_path)
         return answer
 
-    def answers(self) -> int:
-        return sum("response" in message.get("extra", {}) for message in self.messages)
+    def responses(self) -> list[Any]:
+        """The provider's responses, including the summaries with which the peer has shortened its conversation."""
+        extras = [message.get("extra", {}) for message in self.messages]
+        extras += [extra["compaction"]["response"]["extra"] for extra in extras if "compaction" in extra]
+        return [extra["response"] for extra in extras if "response" in extra]
 
     def save(self, path: Any, *more: Any) -> Any:
         """Replaces the file in one step, because the process may be killed at any time."""
-        saved = super().save(path.with_suffix(".new"), {"info": {"answers": self.answers()}}, *more)
+        usages = [response["usage"] for response in self.responses()]
+        saved = super().save(path.with_suffix(".new"), {"info": {"usages": usages}}, *more)
         os.replace(path.with_suffix(".new"), path)
         return saved
