@@ -34,36 +34,36 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.minutes }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The depth 0 means all commits.
           fetch-depth: ${{ inputs.history && '0' || '1' }}
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.27"
           cache: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version-file: .python-version
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - id: programs
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v6
         with:
           path: ~/.cache/swarm-*
           key: programs-${{ hashFiles('.ci/programs', '.python-version', 'qa/kube/**') }}
           restore-keys: programs-
       - id: maven
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v6
         with:
           path: ~/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
@@ -76,17 +76,17 @@ jobs:
           mkdir -p ~/.cache ~/.m2
           read -ra words <<<"$COMMAND"
           sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "XDG_CACHE_HOME=$HOME/.cache" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" "${words[@]}"
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: inputs.save-caches && steps.programs.outputs.cache-hit != 'true'
         with:
           path: ~/.cache/swarm-*
           key: ${{ steps.programs.outputs.cache-primary-key }}
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: inputs.save-caches && steps.maven.outputs.cache-hit != 'true'
         with:
           path: ~/.m2/repository
           key: ${{ steps.maven.outputs.cache-primary-key }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-reports-${{ inputs.name }}

@@ -13,7 +13,7 @@ RUN apt-get update \
   && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
     busybox-static ca-certificates curl git jq procps python3 python3-pip python3-venv redis-server zip \
   && rm -rf /var/lib/apt/lists/* /var/cache/apt/archives/*.deb \
-  && PIP_BREAK_SYSTEM_PACKAGES=1 pip install --no-cache-dir uv==0.9.9
+  && PIP_BREAK_SYSTEM_PACKAGES=1 pip install --no-cache-dir uv==0.14.1
 COPY --from=java /opt/java/openjdk /opt/java/openjdk
 # Java reads variables and the names of files as the locale says.
 ENV JAVA_HOME=/opt/java/openjdk PATH=/opt/java/openjdk/bin:$PATH LANG=C.UTF-8

@@ -23,7 +23,7 @@ RUN --mount=from=micromamba,target=/mnt \
   && for tool in kubectl helm terraform gcloud gsutil bq aws docker; do ln -s "/opt/cloud/bin/$tool" /usr/local/bin || exit; done
 # az gets an environment of its own, because it fixes the versions of libraries that aws needs too. Some of them are pre-releases.
 RUN uv venv -q --python /opt/cloud/bin/python /opt/az \
-  && uv pip install -q --no-cache --native-tls --prerelease allow --python /opt/az azure-cli==2.91.0 \
+  && uv pip install -q --no-cache --system-certs --prerelease allow --python /opt/az azure-cli==2.95.0 \
   && printf '#!/bin/sh\nexec /opt/az/bin/python -Im azure.cli "$@"\n' >/usr/local/bin/az \
   && chmod 755 /usr/local/bin/az
 ARG GCLOUD_COMPONENTS="alpha beta"
