@@ -45,6 +45,10 @@ public final class MemoryClient {
     private static final int FULL = 507;
     private static final int CONNECTIONS = 5;
     private static final int MAX_BUSY_ATTEMPTS = 12;
+    private static final long TOKEN_REUSE_MILLIS = 1_000;
+
+    /** Most lookups find nothing, and a stack trace for each would cost more than the lookup. */
+    private static final SwarmException MISSING = new SwarmException(ErrorCode.NOT_FOUND, "there is no such entry");
     private static final Batcher.Limits BATCH = new Batcher.Limits(TaskData.MAX_BATCH, 512 << 10,
             Duration.ofMillis(100));
 
@@ -62,6 +66,8 @@ public final class MemoryClient {
     private final TokenFile token;
     private final Batcher<Batched, Reply> batches;
     private long successes;
+    private Future<String> lastToken = Future.failedFuture("not read yet");
+    private long lastTokenMillis;
 
     private record Batched(DataRequest request, Duration deadline) {}
 
@@ -78,6 +84,9 @@ public final class MemoryClient {
 
         /** Fails with Unavailable if the request may be repeated, else with NotFound or Invalid. */
         <T> Future<T> refused() {
+            if (status == NOT_FOUND && body.length() == 0) {
+                return Future.failedFuture(MISSING);
+            }
             boolean passes = status == TOO_MANY_REQUESTS || status >= 500 && status != FULL;
             var lasting = status == NOT_FOUND ? ErrorCode.NOT_FOUND : ErrorCode.INVALID;
             return Future.failedFuture(new SwarmException(passes ? ErrorCode.UNAVAILABLE : lasting,
@@ -85,9 +94,6 @@ public final class MemoryClient {
         }
 
         private String detail() {
-            if (status == NOT_FOUND && body.length() == 0) {
-                return "there is no such entry";
-            }
             try {
                 return Json.MAPPER.readTree(body.getBytes()).path("detail").asText(body.toString());
             } catch (IOException notJson) {
@@ -194,7 +200,7 @@ public final class MemoryClient {
             Duration deadline, boolean repeatable) {
         var options = new RequestOptions().setMethod(method).setAbsoluteURI(url + path).setTimeout(deadline.toMillis());
         headers.forEach(options::putHeader);
-        return token.read()
+        return recentToken()
                 .compose(secret -> client.send(options.putHeader("Authorization", "Bearer " + secret), body,
                         repeatable,
                         response -> response.body()
@@ -203,6 +209,16 @@ public final class MemoryClient {
                 .recover(cause -> Future.failedFuture(
                         new SwarmException(ErrorCode.UNAVAILABLE,
                                 "it is not reached at " + url + ": " + cause.getMessage(), cause)));
+    }
+
+    /** Reading the file takes a worker thread. This uses the wall clock, because a token can expire while the machine sleeps. */
+    private Future<String> recentToken() {
+        long now = System.currentTimeMillis();
+        if (lastToken.failed() || Math.abs(now - lastTokenMillis) > TOKEN_REUSE_MILLIS) {
+            lastToken = token.read();
+            lastTokenMillis = now;
+        }
+        return lastToken;
     }
 
     /** Repeats a request that fails as unavailable, as long as others succeed meanwhile. The memory is then only busy, and the caller slows down with it. */
