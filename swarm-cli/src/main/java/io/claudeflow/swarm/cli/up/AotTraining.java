@@ -73,7 +73,8 @@ final class AotTraining {
             List.of("task", "submit", "--input", "invoice.txt", "--input", "similar.txt", "--each", "*.txt",
                     "--isolate",
                     "--output", "sizes.csv", "--", "wc", "-c"),
-            List.of("usage"), List.of("scale", "swarmcluster/training", "--replicas=3"));
+            List.of("task", "retry", TASK, "--item", "similar.txt", "--output", "similar.csv"),
+            List.of("task", "graph", "one"), List.of("events"), List.of("usage"), List.of("scale", "swarmcluster/training", "--replicas=3"));
 
     private final CommandContext context;
     private final DataDirectory data;
