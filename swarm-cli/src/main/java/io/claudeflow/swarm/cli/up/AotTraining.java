@@ -74,7 +74,8 @@ final class AotTraining {
                     "--isolate",
                     "--output", "sizes.csv", "--", "wc", "-c"),
             List.of("task", "retry", TASK, "--item", "similar.txt", "--output", "similar.csv"),
-            List.of("task", "graph", "one"), List.of("events"), List.of("usage"), List.of("scale", "swarmcluster/training", "--replicas=3"));
+            List.of("task", "graph", "one"), List.of("events"), List.of("usage"),
+            List.of("scale", "swarmcluster/training", "--replicas=3"));
 
     private final CommandContext context;
     private final DataDirectory data;
