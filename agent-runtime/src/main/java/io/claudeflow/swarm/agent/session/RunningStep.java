@@ -79,7 +79,8 @@ final class RunningStep implements ScriptCalls {
     /** Starts the step. */
     RunningStep(Context context, StepDependencies tools, StepExecutor executor, Assign assign, String agent,
             TraceContext trace,
-            Consumer<AgentFrame> out, Messages messages, SessionCounts counts, KeptResults kept) {
+            Consumer<AgentFrame> out, Messages messages, SessionCounts counts, KeptResults kept,
+            FinishedItems finished) {
         this.tools = tools;
         this.assign = assign;
         var step = assign.getStep();
@@ -113,6 +114,9 @@ final class RunningStep implements ScriptCalls {
                 request -> executor.start(request, reports));
         this.outcome = run.outcome()
                 .map(this::explained)
+                .compose(ended -> assign.hasAhead() && ended.end() == StepOutcome.End.SUCCEEDED
+                        ? finished.add().map(ended)
+                        : Future.succeededFuture(ended))
                 .compose(this::learned)
                 .compose(ended -> tools.results().keepSources(step.getTaskUid(), () -> !hurried, output).map(ended))
                 .compose(ended -> tools.results().keepText(step.getTaskUid(), output).map(ended))
@@ -186,9 +190,14 @@ final class RunningStep implements ScriptCalls {
         return handedBack && !result.flaw().isEmpty() && !result.flaw().equals(ResultFlaws.NO_MEMORY);
     }
 
+    /** Completes when its work has ended. Its log and its result may still have to be stored. */
+    Future<?> executed() {
+        return run.outcome();
+    }
+
     /** Whether it counts among the agent's maxConcurrentTasks. */
     boolean takesSlot() {
-        return !assign.getConversationSlot();
+        return !assign.getConversationSlot() && !executed().isComplete();
     }
 
     boolean fenceKills() {

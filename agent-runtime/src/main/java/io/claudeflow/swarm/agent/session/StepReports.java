@@ -24,12 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepReports implements StepListener {
     static final long SAMPLE = 200;
-    /** A quiet step that ends sooner is reported only with its result. */
+    /** A quiet step, or an item that the agent got ahead, is reported only with its result if it ends sooner. */
     private static final long QUIET_START_MILLIS = 1_000;
+    private static final long AHEAD_START_MILLIS = 200;
 
     private final Context context;
     private final Step step;
     private final boolean quiet;
+    private final boolean ahead;
     /** The lines of a quiet step, which reach the pod's log only if it does not succeed. Guarded by this. */
     private final List<String> withheld = new ArrayList<>();
     private final StepLog log;
@@ -52,6 +54,7 @@ final class StepReports implements StepListener {
         this.context = context;
         this.step = assign.getStep();
         this.quiet = assign.getQuiet();
+        this.ahead = assign.hasAhead();
         this.log = log;
         this.upload = upload;
         this.out = out;
@@ -61,8 +64,9 @@ final class StepReports implements StepListener {
 
     /** Reports that the step has begun. Call on the context. */
     void start() {
-        if (quiet) {
-            startTimer = context.owner().setTimer(QUIET_START_MILLIS, _ -> out.accept(Frames.accept(step)));
+        if (quiet || ahead) {
+            startTimer = context.owner()
+                    .setTimer(quiet ? QUIET_START_MILLIS : AHEAD_START_MILLIS, _ -> out.accept(Frames.accept(step)));
         } else {
             out.accept(Frames.accept(step));
         }

@@ -43,6 +43,7 @@ final class Steps {
     private final WaitingItems ahead = new WaitingItems(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
             this::giveBack);
     private final Map<Step, Promise<Void>> acknowledgements = new HashMap<>();
+    private final FinishedItems finished;
     private final Messages messages;
     private final KeptResults kept = new KeptResults();
     private final List<Waiter> waiters = new ArrayList<>();
@@ -64,7 +65,8 @@ final class Steps {
         this.tools = tools;
         this.once = once;
         this.counts = counts;
-        this.out = new HeldReports(context.owner(), ahead::size, out);
+        this.out = out;
+        finished = new FinishedItems(context.owner(), ahead::size);
         messages = new Messages(context, out, counts);
     }
 
@@ -146,7 +148,7 @@ final class Steps {
         RunningStep running;
         try {
             running = new RunningStep(context, tools, executor, assign, agent, span.context(),
-                    out, messages, counts, kept);
+                    out, messages, counts, kept, finished);
         } catch (IllegalArgumentException e) {
             span.fail(String.valueOf(e.getMessage()));
             notStarted(step, "checkpoint: " + e.getMessage());
@@ -178,8 +180,8 @@ final class Steps {
             if (isRunning(step, running)) {
                 ended(step, running, outcome);
             }
-            beginItems();
         });
+        running.executed().onComplete(_ -> beginItems());
     }
 
     private boolean isRunning(Step step, RunningStep running) {
@@ -237,7 +239,9 @@ final class Steps {
             running.get().cancel(cancel.getReason(), Duration.ofMillis(cancel.getGraceMillis()));
         } else if (!words.isEmpty()) {
             words.forEach(out);
-        } else if (!table.done(step) && !ahead.giveBack(step)) {
+        } else if (cancel.getTicket() != 0 && !table.knows(step)) {
+            ahead.giveBack(step, cancel.getTicket());
+        } else if (!table.done(step)) {
             // The assignment never arrived; the cancellation still needs an answer.
             taken = true;
             end(step, Stream.of(Frames.result(Frames.withoutRun(step, Outcome.CANCELLED, cancel.getReason()))));

@@ -19,17 +19,17 @@ final class WaitingItems {
     private static final int REMEMBERED = 1_024;
 
     private final LongSupplier millis;
-    private final ObjLongConsumer<Step> giveBack;
+    private final ObjLongConsumer<Step> report;
     private final SequencedMap<Step, Item> waiting = new LinkedHashMap<>();
     /** The last ticket with which each item was given back. The ledger may already have given the item to another agent, so that ticket is void. */
     private final LruCache<Step, Long> givenBack = new LruCache<>(REMEMBERED);
 
     private record Item(Assign assign, long since) {}
 
-    /** @param giveBack tells the hive-mind that the item with this ticket has not begun */
-    WaitingItems(LongSupplier millis, ObjLongConsumer<Step> giveBack) {
+    /** @param report tells the hive-mind that the item with this ticket has not begun */
+    WaitingItems(LongSupplier millis, ObjLongConsumer<Step> report) {
         this.millis = millis;
-        this.giveBack = giveBack;
+        this.report = report;
     }
 
     /** A leader that has missed the return of an item sends its ticket again, and gets the same answer. */
@@ -37,7 +37,7 @@ final class WaitingItems {
         var step = assign.getStep();
         long ticket = assign.getAhead().getTicket();
         if (givenBack.find(step).filter(known -> known == ticket).isPresent()) {
-            giveBack.accept(step, ticket);
+            report.accept(step, ticket);
         } else {
             waiting.put(step, new Item(assign, millis.getAsLong()));
         }
@@ -61,18 +61,15 @@ final class WaitingItems {
     }
 
     void giveAllBack() {
-        List.copyOf(waiting.keySet()).forEach(this::giveBack);
+        List.copyOf(waiting.values())
+                .forEach(item -> giveBack(item.assign().getStep(), item.assign().getAhead().getTicket()));
     }
 
-    /** Gives the item back, or repeats that. False: it neither waits, nor was it given back. */
-    boolean giveBack(Step step) {
-        var item = waiting.remove(step);
-        if (item != null) {
-            givenBack.put(step, item.assign().getAhead().getTicket());
-        }
-        var ticket = givenBack.find(step);
-        ticket.ifPresent(number -> giveBack.accept(step, number));
-        return ticket.isPresent();
+    /** Gives back an item that has not begun, even if its assignment has never arrived. */
+    void giveBack(Step step, long ticket) {
+        waiting.remove(step);
+        givenBack.put(step, ticket);
+        report.accept(step, ticket);
     }
 
     /** The ledger no longer has the item at this agent. */

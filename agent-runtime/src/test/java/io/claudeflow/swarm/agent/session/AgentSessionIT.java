@@ -23,7 +23,6 @@ import io.claudeflow.swarm.kit.time.LeaseClock;
 import io.claudeflow.swarm.kit.tls.Certificates;
 import io.claudeflow.swarm.kit.trace.Tracer;
 import io.claudeflow.swarm.mesh.agent.v1.AgentFrame;
-import io.claudeflow.swarm.mesh.agent.v1.Ahead;
 import io.claudeflow.swarm.mesh.agent.v1.CancelStep;
 import io.claudeflow.swarm.mesh.agent.v1.Drain;
 import io.claudeflow.swarm.mesh.agent.v1.GatewayFrame;
@@ -123,25 +122,6 @@ class AgentSessionIT {
         assertTrue(gateway.last().heard.stream()
                 .anyMatch(frame -> frame.hasProgress() && frame.getProgress().getPercent() == 50
                         && frame.getProgress().getMessage().equals("half")));
-    }
-
-    @Test
-    void itemsBehindASlowOneAreGivenBackAndCanComeAgain() throws Exception {
-        connect();
-        var ahead = Ahead.newBuilder().setTicket(7).setSlots(1);
-        gateway.assign(shell(step("slow", 1), "sleep 600"));
-        gateway.assign(shell(step("next", 1), "echo done").setAhead(ahead));
-
-        await().until(() -> gateway.last().heard.stream().anyMatch(frame -> frame.getReject().getTicket() == 7));
-        assertEquals(List.of(step("slow", 1)), gateway.last().accepted());
-
-        gateway.assign(shell(step("cancelled", 1), "echo begun").setAhead(ahead));
-        cancel("cancelled");
-        cancel("slow");
-        await().until(() -> gateway.last().results().size() == 1);
-        gateway.assign(shell(step("next", 1), "echo done").setAhead(ahead.setTicket(8)));
-        await().until(() -> gateway.last().results().size() == 2);
-        assertEquals(List.of(step("slow", 1), step("next", 1)), gateway.last().accepted());
     }
 
     @Test

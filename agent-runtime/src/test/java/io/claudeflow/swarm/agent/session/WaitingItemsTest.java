@@ -1,8 +1,6 @@
 package io.claudeflow.swarm.agent.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.claudeflow.swarm.mesh.agent.v1.Ahead;
 import io.claudeflow.swarm.mesh.agent.v1.Assign;
@@ -47,7 +45,7 @@ class WaitingItemsTest {
     @Test
     void aReturnedItemBeginsOnlyWithANewTicket() {
         items.add(item("a", 1));
-        assertTrue(items.giveBack(item("a", 1).getStep()));
+        items.giveBack(item("a", 1).getStep(), 1);
 
         items.add(item("a", 1));
         assertEquals(Optional.empty(), items.next(0));
@@ -55,10 +53,5 @@ class WaitingItemsTest {
 
         items.add(item("a", 2));
         assertEquals(Optional.of(item("a", 2)), items.next(0));
-    }
-
-    @Test
-    void anUnknownStepIsNotGivenBack() {
-        assertFalse(items.giveBack(item("a", 1).getStep()));
     }
 }

@@ -19,7 +19,9 @@ import io.claudeflow.swarm.mesh.agent.v1.Reject;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.Retries;
+import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.TaskOrigin;
+import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Workflow;
 import java.time.Duration;
@@ -126,6 +128,33 @@ class ItemsAheadTest extends TestLeader {
 
         assertEquals("urgent", assigned(agent).get(before).getName());
         assertFalse(assigned(agent).get(before).hasAhead());
+    }
+
+    @Test
+    void aCancellationNamesTheTicket() {
+        submitItems(OnLost.RETRY);
+        finish(10, 3);
+        var item = assigned(agent).getLast();
+        leader.applied(apply(new LedgerCommand.Cancel("t", "stop")));
+
+        assertEquals(item.getAhead().getTicket(), sent.getLast().getCancelStep().getTicket());
+    }
+
+    @Test
+    void aQuietItemThatSucceedsDuringACancellationCompletes() {
+        var items = IntStream.range(0, 300).mapToObj(Integer::toString).toList();
+        apply(Samples.submit("t", TaskOrigin.KUBERNETES, TaskSpec.builder()
+                .executor("llm")
+                .workflow(new Workflow(List.of(Fixtures.subtask("each", "ask", List.of(), null, null, items, 0, false)),
+                        true))
+                .build()));
+        var key = new StepKey("t", "sub/each/299", 1);
+        apply(new LedgerCommand.Assign(key, Samples.assignment("a")));
+        apply(new LedgerCommand.Cancel("t", "stop"));
+        apply(Fixtures.stepFinished(key, "a", LedgerCommand.Ending.SUCCEEDED, 0, "paid", false, 7, ""));
+
+        assertTrue(Objects.requireNonNull(task().step(key.path())).hasCompleted());
+        assertEquals(TaskPhase.CANCELLED, task().phase());
     }
 
     private void submitItems(OnLost onLost) {

@@ -24,7 +24,6 @@ import io.claudeflow.swarm.mesh.agent.v1.Welcome;
 import io.claudeflow.swarm.mesh.hivemind.AgentDeclaration;
 import io.claudeflow.swarm.mesh.hivemind.OnLost;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
-import io.claudeflow.swarm.mesh.memory.TaskData;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -78,10 +77,14 @@ public final class AgentFrames {
         return GatewayFrame.newBuilder().setDrain(Drain.newBuilder().setDeadlineMillis(millis)).build();
     }
 
-    public GatewayFrame cancel(StepKey key, String reason, long graceMillis) {
+    public GatewayFrame cancel(StepKey key, String reason, long graceMillis, long ticket) {
         return GatewayFrame.newBuilder()
                 .setCancelStep(
-                        CancelStep.newBuilder().setStep(step(key)).setReason(reason).setGraceMillis(graceMillis))
+                        CancelStep.newBuilder()
+                                .setStep(step(key))
+                                .setReason(reason)
+                                .setGraceMillis(graceMillis)
+                                .setTicket(ticket))
                 .build();
     }
 
@@ -116,7 +119,8 @@ public final class AgentFrames {
                 .setExecutor(spec.executor())
                 .setScript(spec.script())
                 .setMaxConcurrentTasks(agent.slots())
-                .setQuiet(isQuiet(task, step.path()))
+                // A person who redoes an item wants to see what happens.
+                .setQuiet(task.isQuiet(step.path()) && !isFresh(task, step.path()))
                 .setConversationSlot(agent.conversations() > 0 && task.spec().onlyConverses(step.path()))
                 .setAgentFields(spec.agentFields())
                 .setWorkspace(spec.workspace().json())
@@ -165,12 +169,6 @@ public final class AgentFrames {
             assign.setLastPercent(progress.percent());
         }
         return GatewayFrame.newBuilder().setAssign(assign).build();
-    }
-
-    /** A person who redoes an item wants to see what happens. */
-    private static boolean isQuiet(Task task, String path) {
-        return task.spec().onlyConverses(path) && task.mayReportStartLate(path) && !isFresh(task, path)
-                && Integer.parseInt(path.substring(path.lastIndexOf('/') + 1)) >= TaskData.LOGGED_PROMPTS;
     }
 
     /** Whether a step ignores a result that is kept for reuse. A hedge does as the step that it repeats. */

@@ -97,7 +97,7 @@ public final class StepSender {
         var termination = task.termination();
         if (holder != null) {
             send(holder, frames.cancel(task.key(step), termination == null ? "suspended" : termination.reason(),
-                    task.spec().timeouts().grace().toMillis()));
+                    task.spec().timeouts().grace().toMillis(), holder.ticket()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.ledger.rules;
 
+import io.claudeflow.swarm.hivemind.ledger.step.Assignment;
 import io.claudeflow.swarm.hivemind.ledger.step.Step;
 import io.claudeflow.swarm.hivemind.ledger.task.Task;
 import java.util.Comparator;
@@ -12,6 +13,8 @@ import java.util.Set;
 /** Steps by the agent that holds them. */
 final class AssignedSteps {
     private final Map<String, Set<Held>> byAgent = new HashMap<>();
+    /** By agent, how many of its steps it got ahead. */
+    private final Map<String, Integer> ahead = new HashMap<>();
     private int count;
 
     /** A step that an agent holds. */
@@ -25,6 +28,7 @@ final class AssignedSteps {
         if (holder != null) {
             byAgent.computeIfAbsent(holder.agentUid(), _ -> new HashSet<>()).add(new Held(task.uid(), step.path()));
             count++;
+            countAhead(holder, 1);
         }
     }
 
@@ -34,6 +38,7 @@ final class AssignedSteps {
         var steps = holder == null ? null : byAgent.get(holder.agentUid());
         if (holder != null && steps != null && steps.remove(new Held(task.uid(), step.path()))) {
             count--;
+            countAhead(holder, -1);
             if (steps.isEmpty()) {
                 byAgent.remove(holder.agentUid());
             }
@@ -46,9 +51,16 @@ final class AssignedSteps {
         return steps == null ? List.of() : steps.stream().sorted(Held.ORDER).toList();
     }
 
+    private void countAhead(Assignment holder, int change) {
+        if (holder.isAhead()) {
+            ahead.merge(holder.agentUid(), change, (before, by) -> before + by == 0 ? null : before + by);
+        }
+    }
+
+    /** Leaves out the items that the agent got ahead, because the agent itself lets these wait for a slot. */
     int load(String agentUid) {
         var steps = byAgent.get(agentUid);
-        return steps == null ? 0 : steps.size();
+        return steps == null ? 0 : steps.size() - ahead.getOrDefault(agentUid, 0);
     }
 
     /** Number of steps held by all agents. */

@@ -90,6 +90,10 @@ final class ReportRules {
         var step = reported(present.step(), report);
         remember(task, report);
         var value = report.value().isEmpty() ? null : report.value();
+        if (task.termination() != null && isOnlyCopyOfAnswer(task, step, report)) {
+            attempts.completedLate(task, step, value, report.truncated());
+            return STORED;
+        }
         if (task.termination() != null) {
             attempts.fulfilled(task, step, value, report.truncated());
             return STORED;
@@ -116,6 +120,13 @@ final class ReportRules {
                     true);
         }
         return STORED;
+    }
+
+    /** A retry continues a cancelled item from its checkpoint. A quiet item has none, so the retry would pay for its answer again. */
+    private static boolean isOnlyCopyOfAnswer(Task task, Step step, LedgerCommand.StepFinished report) {
+        var output = report.output();
+        return report.ending() == LedgerCommand.Ending.SUCCEEDED && step.checkpoint() == null
+                && task.isQuiet(step.path()) && (output == null || !output.reused());
     }
 
     private void timedOut(Task task, Step step, StepLifecycle.Why why) {

@@ -203,6 +203,12 @@ final class StepLifecycle implements PatchVote.Lifecycle {
         }
     }
 
+    /** An item has succeeded after the end of its task was requested, and counts as completed all the same. */
+    void completedLate(Task task, Step step, @Nullable String result, boolean truncated) {
+        var end = Results.fitted(task, new End(End.Kind.COMPLETED, result, truncated, "completed"));
+        quiet(task.with(ended(task, step.with(step.work().kept()), end)));
+    }
+
     /** Ends a task whose end was requested, if no agent holds a step of it any more; else only stores it. */
     void quiet(Task task) {
         var termination = Objects.requireNonNull(task.termination());

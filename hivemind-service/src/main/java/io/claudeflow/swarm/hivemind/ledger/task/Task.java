@@ -12,6 +12,7 @@ import io.claudeflow.swarm.mesh.hivemind.TaskPhase;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.TaskTransition;
 import io.claudeflow.swarm.mesh.hivemind.Topology;
+import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.voting.Decision;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -180,6 +181,12 @@ public record Task(About about, Birth birth, long seq, List<Step> steps, boolean
     public boolean mayReportStartLate(String path) {
         return path.startsWith(StepKey.SUB) && spec().workflow().item(path) != null && birth.choice() == null
                 && spec().timeouts().start().toSeconds() >= AMPLE_START_SECONDS;
+    }
+
+    /** Whether the step is one of many prompts, of which an agent may report nothing but the result. */
+    public boolean isQuiet(String path) {
+        return spec().onlyConverses(path) && mayReportStartLate(path)
+                && Integer.parseInt(path.substring(path.lastIndexOf('/') + 1)) >= TaskData.LOGGED_PROMPTS;
     }
 
     /** The steps of its candidates, including those that have not run since a retry. */
