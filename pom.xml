@@ -63,7 +63,7 @@
     <ratis.version>3.3.1</ratis.version>
     <protobuf.version>4.37.1</protobuf.version>
     <cel.version>0.15.0</cel.version>
-    <nimbus.version>10.11.1</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
     <lit-html.version>3.3.2</lit-html.version>
