@@ -20,8 +20,8 @@ import io.claudeflow.swarm.hivemind.port.AgentTransport;
 import io.claudeflow.swarm.hivemind.port.LedgerLog;
 import io.claudeflow.swarm.hivemind.port.RaftGroup;
 import io.claudeflow.swarm.hivemind.port.SessionId;
-import io.claudeflow.swarm.hivemind.port.SharedMemory;
 import io.claudeflow.swarm.hivemind.port.VolumeBudget;
+import io.claudeflow.swarm.hivemind.sim.DirectMemory;
 import io.claudeflow.swarm.hivemind.sim.TestClientTransport;
 import io.claudeflow.swarm.kit.capacity.PodHeap;
 import io.claudeflow.swarm.kit.release.Release;
@@ -69,17 +69,7 @@ public abstract class TestLeader implements LedgerLog, AgentTransport {
             (token, _) -> new Verification.Agent(token, token, Instant.MAX.minusSeconds(100)),
             (_, _, _) -> Future.succeededFuture(true), new PlainAnswers(answer -> answer), new NoMeters(), _ -> {},
             loads::add, every -> pace = every, this::now, () -> Instant.EPOCH,
-            (_, _) -> Future.failedFuture("no operator"), new SharedMemory() {
-                @Override
-                public Future<MemoryReply> send(MemoryCommand command) {
-                    return memory(command);
-                }
-
-                @Override
-                public Future<Void> keepForReuse(MemoryCommand.KeepForReuse.Item item) {
-                    return memory(new MemoryCommand.KeepForReuse(List.of(item))).mapEmpty();
-                }
-            }), _ -> {});
+            (_, _) -> Future.failedFuture("no operator"), new DirectMemory(this::memory)), _ -> {});
     /** What the leader has registered for the agents' streams; null: it does not lead any more. */
     protected @Nullable AgentSessions registered;
     /** The release of the agents that register next. */

@@ -82,7 +82,7 @@ final class Replica implements RaftNode.Machine {
                 new PodTokens(clocks), (when, _, _) -> holds(when), new PlainAnswers(Graphs::digest), new NoMeters(),
                 state -> swarm.heard(this, state), _ -> {}, _ -> {}, clocks::millis,
                 () -> Instant.ofEpochMilli(clocks.wallMillis()), (_, _) -> Future.failedFuture("no operator"),
-                _ -> Future.failedFuture("no memory"));
+                new DirectMemory(_ -> Future.failedFuture("no memory")));
         var coordinator = new Coordinator(needs, cause -> {
             throw new IllegalStateException(cause);
         });
