@@ -150,6 +150,27 @@ class ModelCallTest {
     }
 
     @Test
+    void grantsArriveWhileUsageIsUnconfirmed() {
+        var held = gateway.hold();
+        var first = gateway.chat();
+        var answer = held.join();
+        var admission = gateway.admission;
+        gateway.admission = null;
+        gateway.answer(200, ANSWER);
+        var second = gateway.chat();
+        Awaitility.await().until(() -> gateway.admitted.size() == 2);
+        gateway.lostAnswers.set(1_000);
+        answer.end(ANSWER).await();
+        Awaitility.await().until(() -> gateway.lostAnswers.get() <= 998);
+
+        gateway.admission = admission;
+
+        Awaitility.await().until(() -> gateway.received.size() == 2);
+        gateway.lostAnswers.set(0);
+        assertEquals(List.of(ANSWER, ANSWER), List.of(first.join().body(), second.join().body()));
+    }
+
+    @Test
     void aBrokenStreamIsCountedAndDoesNotLookComplete() {
         var held = gateway.hold();
         var call = gateway.chat();

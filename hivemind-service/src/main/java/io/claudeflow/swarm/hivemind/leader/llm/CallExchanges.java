@@ -72,7 +72,7 @@ final class CallExchanges implements CallAdmission.Verdicts {
         if (!gateway.wantsSummary()) {
             exchange.asked().forEach(call -> ask(gateway, call, commands, now));
         }
-        return Future.all(commands.stream().map(this::write).toList()).map(_ -> {
+        return gateway.write(commands, this::write).map(_ -> {
             for (var call : exchange.ended()) {
                 gateway.inFlight.remove(call.id());
                 admission.recorded(call, now);
@@ -97,7 +97,7 @@ final class CallExchanges implements CallAdmission.Verdicts {
         gone.forEach(id -> withdraw(gateway, id, now));
     }
 
-    private void ask(GatewayLink gateway, ModelCalls.Request call, List<LedgerCommand> commands, long now) {
+    private void ask(GatewayLink gateway, ModelCalls.Request call, List<LedgerCommand.CountUsage> commands, long now) {
         var missed = gateway.inFlight.get(call.id());
         if (missed != null) {
             gateway.grant(missed);
@@ -123,7 +123,7 @@ final class CallExchanges implements CallAdmission.Verdicts {
     }
 
     /** One command for all calls of a task, with the id of the first. A call that the provider has refused has no usage, so nothing is written for it. */
-    private static List<LedgerCommand> usage(List<ModelCalls.End> ended) {
+    private static List<LedgerCommand.CountUsage> usage(List<ModelCalls.End> ended) {
         var sums = new LinkedHashMap<Sum, LedgerCommand.CountUsage>();
         for (var call : ended) {
             if (call.usage().equals(TokenUsage.NONE)) {

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.hivemind.leader.llm;
 
+import io.claudeflow.swarm.hivemind.ledger.LedgerCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindCommand;
 import io.claudeflow.swarm.mesh.hivemind.HivemindReply;
 import io.claudeflow.swarm.mesh.hivemind.ModelCalls;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What the leader knows of one process of the model gateway: its calls, and the verdicts that it has not been told yet. Times are monotonic milliseconds. */
@@ -24,6 +26,8 @@ final class GatewayLink {
     final Map<Long, ModelCalls.@Nullable Grant> inFlight = new HashMap<>();
     private final List<ModelCalls.Grant> grants = new ArrayList<>();
     private final List<ModelCalls.Refusal> refusals = new ArrayList<>();
+    /** The writes of its last exchange, by the id of the command. */
+    private Map<Long, Future<?>> writes = Map.of();
     private long number;
     private long summaryNumber;
     private boolean wantsSummary = true;
@@ -50,6 +54,20 @@ final class GatewayLink {
             answerAwaiting();
         }
         return true;
+    }
+
+    /**
+     * Writes the commands of an exchange. A repeated exchange waits for the writes of the earlier one, because it would otherwise never be answered while
+     * a commit takes longer than the deadline of a request.
+     */
+    Future<?> write(List<LedgerCommand.CountUsage> commands, Function<LedgerCommand, Future<?>> log) {
+        var earlier = writes;
+        writes = new HashMap<>();
+        for (var command : commands) {
+            var write = earlier.get(command.id());
+            var _ = writes.put(command.id(), write == null || write.failed() ? log.apply(command) : write);
+        }
+        return Future.all(List.copyOf(writes.values()));
     }
 
     /** The answer to an exchange. If a later one has begun, the gateway no longer waits for it, so it takes no verdicts along. */

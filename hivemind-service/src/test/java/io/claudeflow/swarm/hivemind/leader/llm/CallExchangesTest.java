@@ -18,10 +18,12 @@ import io.claudeflow.swarm.mesh.llm.CallQuote;
 import io.claudeflow.swarm.mesh.llm.ModelUsage;
 import io.claudeflow.swarm.mesh.llm.SwarmBudget;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -198,6 +200,23 @@ class CallExchangesTest extends PromptFixture {
                 List.of(), List.of(used(2, "low", 10))));
 
         assertEquals(new HivemindReply.CallVerdicts(List.of(), List.of(), true, ""), reply.result());
+        assertEquals(10, usage("low").tokens());
+    }
+
+    @Test
+    void aRepeatedExchangeNeedsNoFurtherCommit() {
+        LongFunction<Future<HivemindReply>> send = number -> leader.role()
+                .handle(new HivemindCommand.ExchangeCalls(7, number, SwarmBudget.NONE, NO_CALLS, List.of(), List.of(),
+                        List.of(used(1, "low", 10))));
+        var _ = send.apply(1);
+        var duringTheCommit = send.apply(2);
+        assertEquals(1, proposals.size());
+        assertFalse(duringTheCommit.isComplete());
+
+        commit();
+
+        assertTrue(duringTheCommit.succeeded());
+        assertTrue(send.apply(3).succeeded());
         assertEquals(10, usage("low").tokens());
     }
 

@@ -167,9 +167,14 @@ final class Admissions {
             budgetSpent = "";
             failed(cause, () -> exchanging = false);
         });
+        await();
     }
 
+    /** Keeps one request for verdicts open, so that they also arrive while an exchange waits for a slow commit. */
     private void await() {
+        if (awaiting || needsSummary || !hasCalls()) {
+            return;
+        }
         awaiting = true;
         leader.ask(new HivemindCommand.AwaitVerdicts(gateway, number), HivemindReply.CallVerdicts.class)
                 .onComplete(verdicts -> {
@@ -203,14 +208,15 @@ final class Admissions {
     }
 
     private void goOn() {
-        boolean hasCalls = !waiting.isEmpty() || !inFlight.isEmpty();
-        if (needsSummary && (hasCalls || !recent.isEmpty()) || !asked.isEmpty() || !withdrawn.isEmpty()
+        if (needsSummary && (hasCalls() || !recent.isEmpty()) || !asked.isEmpty() || !withdrawn.isEmpty()
                 || !ended.isEmpty()) {
             exchangeSoon();
         }
-        if (hasCalls && !awaiting && !needsSummary) {
-            await();
-        }
+        await();
+    }
+
+    private boolean hasCalls() {
+        return !waiting.isEmpty() || !inFlight.isEmpty();
     }
 
     private void grant(ModelCalls.Grant grant) {
