@@ -111,13 +111,32 @@ class CostTest {
     }
 
     @Test
-    void aRequestWithToolsOrAStreamCannotBeLimited() throws IOException {
+    void aRefusedLimitIsRememberedOnlyIfTheRequestSucceedsWithoutIt() throws IOException {
         try (var gateway = inDollars()) {
-            for (var body : List.of("{'tools': []}", "{'stream': true}")) {
+            for (int status : List.of(400, 200)) {
+                gateway.outputLimits.add(300L);
+                gateway.answer(400, "{}");
+                gateway.answer(status, "{}");
+                assertEquals(status, gateway.chat().join().statusCode());
+            }
+            gateway.answer(200, "{}");
+            gateway.chat().join();
+
+            assertEquals(List.of(16L, 0L, 16L, 0L, 0L), leastLimits(gateway));
+            assertEquals(List.of(4_096L, 32_000L, 4_096L, 32_000L, 32_000L),
+                    gateway.admitted.stream().map(call -> call.quote().output().quoted()).toList());
+        }
+    }
+
+    @Test
+    void aRequestWithToolsAStreamOrReasoningCannotBeLimited() throws IOException {
+        try (var gateway = inDollars()) {
+            for (var body : List.of("{'tools': []}", "{'stream': true}", "{'reasoning': {}}",
+                    "{'reasoning_effort': 'low'}")) {
                 gateway.answer(200, "{}");
                 gateway.post(gateway.url, "/chat/completions", body).join();
             }
-            assertEquals(List.of(0L, 0L), leastLimits(gateway));
+            assertEquals(List.of(0L, 0L, 0L, 0L), leastLimits(gateway));
         }
     }
 

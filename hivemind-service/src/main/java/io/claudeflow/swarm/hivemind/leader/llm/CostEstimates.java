@@ -12,13 +12,11 @@ import java.util.List;
  * many calls run at once, and the budget holds even if all their answers become long. Amounts are in the budget's currency.
  */
 final class CostEstimates {
-    /** An answer is limited to this multiple of the longest one so far, so that few answers are cut and paid for again. */
-    private static final int HEADROOM = 4;
+    /** An answer is limited to a multiple of the longest one so far. A low one lets more calls run, and a high one cuts fewer answers. */
+    private static final int MIN_HEADROOM = 2;
+    private static final int MAX_HEADROOM = 4;
     private static final long MIN_LIMIT = 256;
-    /**
-     * The gateway guesses a prompt's tokens from its bytes, so a call reserves this multiple of the guess. A limited answer counts as often, so that
-     * answers that are all cut at once waste no more than half of what is left.
-     */
+    /** The gateway guesses a prompt's tokens from its bytes, so a call reserves this multiple of the guess. */
     private static final int RESERVE_FACTOR = 2;
     /** A call that runs alone needs room for this multiple of the guess. */
     private static final double LAST_FACTOR = 1.25;
@@ -47,8 +45,10 @@ final class CostEstimates {
         private double paidInputs;
         private double largestQuotedInput;
         private double largestPaidInput;
-        /** Whether an answer has reached its limit, and its whole length is not known yet. It stays so if the provider ignores limits. */
+        /** Whether an answer has reached its limit, and neither its repetition nor a call without a limit has been answered since. */
         private boolean outgrown;
+        /** Whether an answer has exceeded its limit without being cut off. */
+        private boolean ignoresLimits;
 
         /** Corrects a quote by what earlier prompts have cost. That covers the model's tokenizer, its cache and the prices that a provider reports. */
         double input(double quoted) {
@@ -58,10 +58,15 @@ final class CostEstimates {
                     : Math.min(quoted * paidInputs / quotedInputs, Math.max(RESERVE_FACTOR * quoted, largestPaidInput));
         }
 
-        /** A longer prompt than all before may have a longer answer in proportion. */
-        long outputLimit(double quotedInput) {
+        /**
+         * A longer prompt than all before may have a longer answer in proportion.
+         *
+         * @param share the tokens that each of the waiting calls can afford
+         */
+        long outputLimit(double quotedInput, long share) {
             double growth = largestQuotedInput == 0 ? 1 : Math.max(1, quotedInput / largestQuotedInput);
-            return Math.max(MIN_LIMIT, (long) (HEADROOM * growth * longestOutput));
+            long longest = (long) (growth * longestOutput);
+            return Math.max(MIN_LIMIT, Math.clamp(share, MIN_HEADROOM * longest, MAX_HEADROOM * longest));
         }
     }
 
@@ -93,8 +98,9 @@ final class CostEstimates {
         history.paidInputs += paid;
         history.largestQuotedInput = Math.max(history.largestQuotedInput, quoted);
         history.largestPaidInput = Math.max(history.largestPaidInput, paid);
-        history.outgrown = outputLimit > 0 && output >= outputLimit
-                || history.outgrown && !call.quote().output().wasCut();
+        boolean repeated = call.quote().output().wasCut();
+        history.outgrown = outputLimit > 0 && (output >= outputLimit || history.outgrown && !repeated);
+        history.ignoresLimits = outputLimit > 0 && output > outputLimit || history.ignoresLimits && !repeated;
     }
 
     /** What a call reserves if its answer has no limit. */
@@ -126,9 +132,15 @@ final class CostEstimates {
         var output = quote.output();
         var history = history(call);
         double worst = worstCase(quote, history);
-        if (worst * rivals > room && output.leastLimit() > 0 && history.calls > 0 && !history.outgrown) {
-            long limit = Math.max(output.leastLimit(), history.outputLimit(quotedInput(quote)));
-            double reserved = reservedInput(quote, history) + RESERVE_FACTOR * limit * output.price();
+        boolean limitable = output.leastLimit() > 0 && !history.outgrown && !history.ignoresLimits;
+        if (worst * rivals > room && limitable && (history.calls > 0 || rivals > 1)) {
+            double input = reservedInput(quote, history);
+            // Before the first answer, each call gets half of the room. Equal shares could cut off all answers, and waste the whole budget.
+            long wanted = history.calls == 0
+                    ? Math.max(output.quoted(), (long) ((room / 2 - input) / output.price()))
+                    : history.outputLimit(quotedInput(quote), (long) ((room / rivals - input) / output.price()));
+            long limit = Math.max(output.leastLimit(), wanted);
+            double reserved = input + limit * output.price();
             if (reserved < worst && reserved <= room) {
                 return new Fits(reserved, limit);
             }

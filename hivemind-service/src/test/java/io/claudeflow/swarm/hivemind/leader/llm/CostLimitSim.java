@@ -75,6 +75,14 @@ class CostLimitSim extends PromptFixture {
         assertTrue(outcome.mostAtOnce() >= 100, outcome::toString);
     }
 
+    @Test
+    void longerAnswersStillRunSeveralAtOnce() {
+        var outcome = run(Collections.nCopies(40, new Item(300, 300, 1_000)), new Random(1));
+
+        assertEquals(List.of(40, 0), List.of(outcome.answered(), outcome.cut()));
+        assertTrue(outcome.mostAtOnce() >= 16, outcome::toString);
+    }
+
     private Outcome run(List<Item> items, Random random) {
         var spec = TaskSpec.builder()
                 .executor("llm")

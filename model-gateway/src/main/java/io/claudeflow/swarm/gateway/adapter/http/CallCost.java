@@ -13,7 +13,7 @@ import java.time.Instant;
 /** Prices one call of a model, before it is sent and after it has ended. */
 final class CallCost {
     /** The output that is reserved for a request without a limit on it. */
-    private static final long USUAL_OUTPUT = 4_096;
+    static final long USUAL_OUTPUT = 4_096;
     private static final int MAX_MODEL_CHARS = 200;
 
     private final Prices prices;
@@ -44,7 +44,10 @@ final class CallCost {
         if (!request.generates()) {
             return new CallQuote(label, BigDecimal.ZERO, currency, CallQuote.Output.NONE);
         }
-        var most = new TokenUsage(1, inputTokens, 0, request.maxOutput() > 0 ? request.maxOutput() : USUAL_OUTPUT);
+        long usual = request.maxOutput() > 0 ? request.maxOutput() : USUAL_OUTPUT;
+        // If the provider refuses limits, only the longest possible answer is a bound for the cost.
+        boolean refusesLimit = request.output().limitable() && leastLimit == 0;
+        var most = new TokenUsage(1, inputTokens, 0, refusesLimit ? request.output().most() : usual);
         return prices.find(provider, request.model(), inputTokens, now)
                 .map(known -> price(known, request.flex()))
                 .map(price -> new CallQuote(label, price.of(most, 0).max(price.of(most, inputTokens)), currency,

@@ -88,7 +88,7 @@ final class ModelCall {
         pricing = new CallCost(parts.prices(), target, request, flex);
         waitingSince = parts.admissions().now();
         hints = new WaitHints(parts, caller, provider, flex);
-        limit = new OutputLimit(parts.vertx(), request, provider.host());
+        limit = new OutputLimit(parts.vertx(), request, provider);
     }
 
     /** Sends the answer or an error to the client, and then completes with true. Completes with false if the next provider has to answer instead. */

@@ -59,9 +59,12 @@ record ModelRequest(ModelApi api, HttpMethod method, String path, Buffer body, S
     private static final Set<String> API_PATHS = Stream.of(ModelApi.values())
             .map(ModelApi::path)
             .collect(Collectors.toUnmodifiableSet());
-    /** With these fields, a request may have effects at the provider, or the length of its answers depends on more than one limit. */
+    /**
+     * With these fields, a request may have effects at the provider, or the length of its answers depends on more than one limit. OpenRouter lets a model
+     * reason for a share of the limit, so a lower limit would change the answer without cutting it off.
+     */
     private static final List<String> NOT_LIMITABLE = List.of("tools", "functions", "mcp_servers", "web_search_options",
-            "conversation", "thinking", "n");
+            "conversation", "thinking", "reasoning", "reasoning_effort", "n");
     /** OpenAI's reasoning models refuse {@code max_tokens}, and many other servers know only that field. */
     private static final Pattern OPENAI_HOST = Pattern.compile(".*\\.(openai|azure)\\.com");
     private static final Pattern OPENAI_REASONER = Pattern.compile("(gpt-[5-9]|o\\d).*");

@@ -19,17 +19,21 @@ final class OutputLimit {
 
     private final Vertx vertx;
     private final ModelRequest request;
-    private final String host;
+    private final Provider provider;
     /** See {@link CallQuote.Output#leastLimit}. */
     private long least;
     /** That of the present request; 0: it has none. */
     private long limit;
+    /** The limit of a request that the provider has refused; 0: there is none. */
+    private long refusedLimit;
 
-    OutputLimit(Vertx vertx, ModelRequest request, String host) {
+    OutputLimit(Vertx vertx, ModelRequest request, Provider provider) {
         this.vertx = vertx;
         this.request = request;
-        this.host = host;
-        least = request.output().limitable() ? CallQuote.Output.LOWEST_LIMIT : 0;
+        this.provider = provider;
+        least = request.output().limitable() && !provider.refusesLimits(request.model())
+                ? CallQuote.Output.LOWEST_LIMIT
+                : 0;
     }
 
     long least() {
@@ -42,11 +46,16 @@ final class OutputLimit {
         if (limit == 0) {
             return Future.succeededFuture(request);
         }
-        return vertx.executeBlocking(() -> request.limitedTo(granted, host), false).map(Objects::requireNonNull);
+        return vertx.executeBlocking(() -> request.limitedTo(granted, provider.host()), false)
+                .map(Objects::requireNonNull);
     }
 
-    /** Whether the limit has cut that answer off. The next request then needs a higher one. */
+    /** Learns from a successful answer, and returns whether the limit has cut it off. The next request then needs a higher one. */
     boolean hasCut(Buffer answer, long outputTokens) {
+        // Only this success shows that the limit has caused the refusal. A high limit may just have exceeded the model's maximum.
+        if (refusedLimit > 0 && refusedLimit <= CallCost.USUAL_OUTPUT) {
+            provider.noteRefusedLimit(request.model());
+        }
         boolean cut = limit > 0 && (outputTokens == limit || FINISH.matcher(answer.toString())
                 .results()
                 .anyMatch(reason -> ProviderQuirks.Finish.of(reason.group(1)) == ProviderQuirks.Finish.CUT));
@@ -57,7 +66,10 @@ final class OutputLimit {
     /** Whether the provider may have refused the request for its limit. The next request then gets none. */
     boolean mayHaveCaused(int status) {
         boolean refused = limit > 0 && (status == 400 || status == 422);
-        least = refused ? 0 : least;
+        if (refused) {
+            refusedLimit = limit;
+            least = 0;
+        }
         return refused;
     }
 }

@@ -58,6 +58,8 @@ final class Provider {
     private final LruCache<String, FlexCall.TaskHistory> flexHistories = new LruCache<>(MAX_REMEMBERED);
     private final Map<ModelApi, Style> accepted = new EnumMap<>(ModelApi.class);
     private final AnswerHistory answers = new AnswerHistory();
+    /** The models that refuse a request with an {@link OutputLimit}. */
+    private final LruCache<String, Boolean> refusingLimits = new LruCache<>(256);
     private final Availability availability = new Availability();
     private Instant downUntil = Instant.MIN;
 
@@ -101,6 +103,14 @@ final class Provider {
 
     AnswerHistory answers() {
         return answers;
+    }
+
+    boolean refusesLimits(String model) {
+        return refusingLimits.find(model).isPresent();
+    }
+
+    void noteRefusedLimit(String model) {
+        var _ = refusingLimits.get(model, () -> true);
     }
 
     Availability availability() {
