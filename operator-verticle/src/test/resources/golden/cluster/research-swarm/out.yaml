@@ -913,8 +913,6 @@ spec:
         - "noeviction"
         - "--save"
         - ""
-        - "--hz"
-        - "2"
         - "--appendonly"
         - "yes"
         - "--appendfsync"
@@ -962,8 +960,7 @@ spec:
           name: "redis"
           protocol: "TCP"
         readinessProbe:
-          failureThreshold: 2
-          periodSeconds: 5
+          periodSeconds: 2
           tcpSocket:
             port: 6379
         resources:

@@ -38,8 +38,8 @@ public final class ImageTable {
     private static final String LLAMA_SERVER = "llama-server";
     private static final String TEMPORARY_FOLDER = "-Djava.io.tmpdir=";
     private static final String AOT = "-XX:AOT";
-    /** Redis waits for no second replica before it copies its few entries to the first. */
-    private static final List<String> LOCAL_REDIS = List.of("--repl-diskless-sync-delay", "0");
+    /** Redis runs its background tasks twice a second, not ten times, and waits for no second replica before it copies its few entries to the first. */
+    private static final List<String> LOCAL_REDIS = List.of("--hz", "2", "--repl-diskless-sync-delay", "0");
 
     private ImageTable() {}
 

@@ -53,7 +53,7 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
      * A Redis that refuses writes when it is full, instead of evicting entries. With copies, each server starts as a replica without a
      * primary until its supervisor names one, and always writes to its volume, so that it still has its entries after a restart. The
      * primary pings its replicas every second, and delays a full synchronisation by one second, because the supervisor has to record it
-     * first. Redis runs its background tasks twice a second instead of ten times, because the gateways expire the entries themselves.
+     * first.
      *
      * <p>A volume may have only three times the room. Redis rewrites its file when that has grown by half, so that the old file, the new
      * one and the writes in the meantime fit; by default it waits until the file has doubled and has 64 MiB.
@@ -71,7 +71,7 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
         }
         arguments.addAll(List.of("--bind", ADDRESS, "--protected-mode", "no", "--aclfile",
                 MemoryObjects.CREDENTIALS + "/" + MemoryObjects.USERS, "--dir", MemoryObjects.DATA, "--maxmemory",
-                room.toString(), "--maxmemory-policy", "noeviction", "--save", "", "--hz", "2"));
+                room.toString(), "--maxmemory-policy", "noeviction", "--save", ""));
         if (persistent || !alone) {
             arguments.addAll(
                     List.of("--appendonly", "yes", "--appendfsync", persistent && !async ? "always" : "everysec"));
@@ -161,8 +161,7 @@ record MemoryServer(MemoryBackend backend, String address, int replicas,
         return new ProbeBuilder().withNewTcpSocket()
                 .withPort(new IntOrString(port))
                 .endTcpSocket()
-                .withPeriodSeconds(5)
-                .withFailureThreshold(2)
+                .withPeriodSeconds(2)
                 .build();
     }
 }
