@@ -263,6 +263,18 @@ abstract class TwoGatewaysContract {
         assertEquals(List.of(), list(Results.OWNERS, ""));
     }
 
+    @Test
+    void readingsGoBeforeOlderConversationsAndTexts() {
+        var conversation = conversation("live/item", TaskData.ITEM_CONVERSATION_TYPE);
+        one.ask(data -> data.texts().put("live", "text", new byte[100]));
+        IntStream.range(0, 60).forEach(n -> one.ask(data -> data.texts().putReading("live", "key" + n, PART)));
+        other.ask(data -> data.sweep().round());
+
+        assertFalse(one.ask(data -> data.texts().findReading("key0")).isPresent());
+        assertTrue(other.version(conversation).isPresent());
+        assertEquals(1, list(StoredText.NAMESPACE, "text").size());
+    }
+
     private EntryId conversation(String key, String type) {
         var id = new EntryId(TaskData.CONVERSATIONS, key);
         one.ask(data -> data.results()

@@ -24,6 +24,7 @@ import java.util.Set;
 public final class ItemTexts {
     private static final Labels LABELS = new Labels("item-text", List.of(), TaskEntries.NO_AGENT, 0, true, false);
     private static final Labels READING_LABELS = new Labels("reading", List.of(), TaskEntries.NO_AGENT, 0, true, false);
+    private static final String READINGS = "readings/";
 
     /** A page with more characters is no mere stamp on a scan. */
     private static final int MAX_STAMP_CHARS = 200;
@@ -78,7 +79,7 @@ public final class ItemTexts {
     }
 
     private static EntryId readingId(String key) {
-        return new EntryId(StoredText.NAMESPACE, "readings/" + key);
+        return new EntryId(StoredText.NAMESPACE, READINGS + key);
     }
 
     private static boolean givesWay(Entry entry, byte[] text) {
@@ -103,7 +104,16 @@ public final class ItemTexts {
 
     /** Deletes the oldest texts until so many bytes are freed, or none is left. Completes with the freed bytes. */
     Future<Long> evict(long bytes) {
-        return entries.deleteOldest(new TaskEntries.Range(StoredText.NAMESPACE, "", TaskEntries.ACCOUNT), _ -> true,
+        return evict("", bytes);
+    }
+
+    /** Does the same with the readings alone. */
+    Future<Long> evictReadings(long bytes) {
+        return evict(READINGS, bytes);
+    }
+
+    private Future<Long> evict(String prefix, long bytes) {
+        return entries.deleteOldest(new TaskEntries.Range(StoredText.NAMESPACE, prefix, TaskEntries.ACCOUNT), _ -> true,
                 bytes);
     }
 }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Deletes tasks' data. Artifacts, logs, long results, conversations and the texts of items go soon after their last task. When room is
- * needed, the uploads that nobody needs go too, and then the oldest conversations, recognitions and texts of items, and the oldest logs. Nothing else of a
- * task that exists is ever deleted.
+ * needed, the readings of documents go too, because they only save time. Then go the uploads that nobody needs, the oldest conversations, recognitions
+ * and texts of items, and the oldest logs. Nothing else of a task that exists is ever deleted.
  */
 public final class Sweep implements Room.Reclaimer {
     /** The entries of existing tasks that one round examines for each kind. The next round continues after them. */
@@ -64,14 +64,16 @@ public final class Sweep implements Room.Reclaimer {
             return Future.succeededFuture();
         }
         return free(usage, wanted,
-                List.of(this::evictUploads, results::evictItemConversations, recognitions::evict, texts::evict))
+                List.of(texts::evictReadings, this::evictUploads, results::evictItemConversations, recognitions::evict,
+                        texts::evict))
                 .compose(after -> reclaim(after, 0));
     }
 
     @Override
     public Future<MemoryReply.Usage> reclaim(MemoryReply.Usage usage, long bytes) {
         return free(usage, bytes, List.of(_ -> artifacts.dropAbandoned(), wanted -> dropDeleted(artifacts, wanted),
-                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), this::evictUploads,
+                wanted -> dropDeleted(logs, wanted), wanted -> dropDeleted(results, wanted), texts::evictReadings,
+                this::evictUploads,
                 results::evictItemConversations, recognitions::evict,
                 texts::evict,
                 logs::evict));
