@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /** The requests of one run for archives in the shared memory. They wait while it is unavailable. Used on the run's virtual thread. */
 public final class ArchiveClient {
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    /** A memory that is merely busy answers within this time. */
+    private static final Duration PEEK_DEADLINE = Duration.ofSeconds(10);
 
     /** The most parts that are uploaded at a time. */
     private static final int UPLOADS = 4;
@@ -89,9 +92,17 @@ public final class ArchiveClient {
         return found;
     }
 
-    /** Makes one attempt to read something whose lack costs only time. Empty: there is nothing, or the attempt has failed. */
+    /** Makes one attempt to read something whose lack costs only time. Empty: there is nothing, or the attempt has failed or is late. */
     public Optional<byte[]> peek(String path) {
-        return store.send(path, null, _ -> {}).map(Optional::of).otherwise(Optional.empty()).await();
+        return peek(path, PEEK_DEADLINE);
+    }
+
+    Optional<byte[]> peek(String path, Duration deadline) {
+        return store.send(path, null, _ -> {})
+                .timeout(deadline.toMillis(), TimeUnit.MILLISECONDS)
+                .map(Optional::of)
+                .otherwise(Optional.empty())
+                .await();
     }
 
     /** Makes one attempt to store something whose loss costs only time, and does not wait for it. */
