@@ -4,6 +4,7 @@ import io.claudeflow.swarm.mesh.hivemind.ExecutorType;
 import io.claudeflow.swarm.mesh.hivemind.Matching;
 import io.claudeflow.swarm.mesh.hivemind.Resume;
 import io.claudeflow.swarm.mesh.hivemind.StepPlace;
+import io.claudeflow.swarm.mesh.hivemind.TaskScripts;
 import io.claudeflow.swarm.mesh.hivemind.TaskSpec;
 import io.claudeflow.swarm.mesh.hivemind.Timeouts;
 import io.claudeflow.swarm.mesh.llm.LlmSettings;
@@ -37,6 +38,7 @@ final class JudgePrompt {
                 .script(PROMPT)
                 .parameters(data)
                 .llm(LlmSettings.NONE.withAnswer(SCHEMA.formatted(numbers)).withModels(judged.llm().models()))
+                .agentFields(TaskScripts.onlyFlex(judged))
                 .resume(Resume.of(true, null, null))
                 .priority(judged.priority())
                 .matching(Matching.of(null, List.of(), Map.of(), judged.votesOnPatches() ? null : agent))

@@ -106,6 +106,11 @@ public final class TaskScripts {
         return next.build();
     }
 
+    /** The agent's fields for a question that the swarm asks about a task. It shares only the task's tier. */
+    public static String onlyFlex(TaskSpec spec) {
+        return Boolean.TRUE.equals(agentFields(spec).get(FLEX)) ? Json.write(Map.of(FLEX, true)) : "";
+    }
+
     private static Map<Object, Object> agentFields(TaskSpec spec) {
         Map<?, ?> fields = spec.agentFields().isEmpty() ? Map.of() : Json.read(spec.agentFields(), Map.class);
         return new TreeMap<>(fields);

@@ -130,7 +130,7 @@ public record TaskSpec(String executor, String script, Map<String, String> param
             return toBuilder().llm(LlmSettings.NONE.withModels(llm.models()))
                     .environment(Map.of())
                     .referencedVariables(List.of())
-                    .agentFields("")
+                    .agentFields(TaskScripts.onlyFlex(this))
                     .workspace(Workspace.NONE)
                     .resume(Resume.of(true, null, null))
                     .build();
