@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.claudeflow.swarm.mesh.gateway.AgentModel;
+import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
+import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import io.claudeflow.swarm.mesh.llm.CostBasis;
 import io.claudeflow.swarm.mesh.llm.TokenUsage;
+import io.vertx.core.http.HttpServerResponse;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -14,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +115,45 @@ class FlexTest {
         assertEquals(3, gateway.received.size());
         assertEquals(ProviderQuirks.Refusal.DOWN, ProviderQuirks.Refusal.of(response.statusCode(), response.body()));
         assertTrue(response.body().contains("no room in its flex tier"), response.body());
+    }
+
+    @Test
+    void aTierThatStaysFullSendsOnlyItsOwnCallToTheFallback() {
+        gateway.choice = new AgentModel.Choice("p", "small", ModelApi.CHAT, null,
+                List.of(new AgentModel.Fallback("second", "small")));
+        gateway.answer(429, NO_ROOM);
+        gateway.answers.add(response -> {
+            gateway.work(Duration.ofMinutes(31));
+            var _ = response.setStatusCode(503).end();
+        });
+        assertEquals(200, call(FLEX).statusCode());
+        assertTrue(gateway.received.getLast().path().startsWith("/anthropic"));
+
+        gateway.flex = false;
+        assertEquals(200, call(FULL_PRICE).statusCode());
+        assertEquals("/v1/chat/completions", gateway.received.getLast().path());
+    }
+
+    @Test
+    void waitingRequestsLeaveHalfOfTheRoomToOrdinaryOnes() {
+        var large = "{'user': '" + "x".repeat(GatewayProtocol.LONGEST_REQUEST - 1_000) + "'}";
+        var small = "{'user': '" + "x".repeat(2_000) + "'}";
+        var held = new CompletableFuture<HttpServerResponse>();
+        gateway.answers.add(held::complete);
+        var waiting = gateway.post(gateway.url, "/chat/completions", large);
+        var provider = held.orTimeout(30, TimeUnit.SECONDS).join();
+
+        gateway.answer(200, FLEX);
+        var refused = gateway.post(gateway.url, "/chat/completions", small).join();
+        assertEquals(List.of("true"), refused.headers().allValues(GatewayProtocol.SHOULD_RETRY));
+        gateway.flex = false;
+        assertEquals(200, gateway.post(gateway.url, "/chat/completions", small).join().statusCode());
+
+        var _ = provider.end(FLEX.replace('\'', '"'));
+        assertEquals(200, waiting.join().statusCode());
+        gateway.flex = true;
+        gateway.answer(200, FLEX);
+        assertEquals(200, gateway.post(gateway.url, "/chat/completions", small).join().statusCode());
     }
 
     @Test

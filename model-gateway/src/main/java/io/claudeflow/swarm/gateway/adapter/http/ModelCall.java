@@ -250,7 +250,7 @@ final class ModelCall {
             upstream = null;
             var _ = endTurn(meter.counted());
             flex.pause(answer.headers(), body)
-                    .ifPresentOrElse(this::attemptAfter, () -> giveUp(flex.exhausted()));
+                    .ifPresentOrElse(this::attemptAfter, this::leaveFullTier);
             return;
         }
         if (limit.mayHaveCaused(sentStatus)) {
@@ -320,11 +320,24 @@ final class ModelCall {
         }
     }
 
+    /** The provider is not marked as down, because it still serves ordinary calls. */
+    private void leaveFullTier() {
+        if (retries.fallsBack(RetryRule.NO_RESPONSE, "")) {
+            handOver(RetryRule.NO_RESPONSE);
+        } else {
+            done.fail(new SwarmException(GatewayProtocol.PROVIDER_DOWN, flex.exhausted()));
+        }
+    }
+
+    private void handOver(int status) {
+        outageStatus = OptionalInt.of(status == RetryRule.NO_RESPONSE ? 502 : status);
+        done.complete();
+    }
+
     private boolean tryFallback(int status, String body) {
         if (retries.fallsBack(status, body)) {
             provider.markDown(parts.admissions().now());
-            outageStatus = OptionalInt.of(status == RetryRule.NO_RESPONSE ? 502 : status);
-            done.complete();
+            handOver(status);
         }
         return outageStatus.isPresent();
     }

@@ -43,6 +43,8 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
     public static final Duration REFRESH = Duration.ofSeconds(2);
     /** The requests that are in progress, together. Each is held about three times while it is parsed. */
     private static final long ALL_BODIES = 2L * GatewayProtocol.LONGEST_REQUEST;
+    /** Requests in the flex tier wait for minutes, so they must leave room for the others. */
+    private static final long FLEX_BODIES = ALL_BODIES / 2;
     private static final int MAX_ARGUMENTS_LENGTH = 1 << 20;
     /** Longer bodies are parsed on a worker thread. */
     private static final int SHORT_BODY = 64 << 10;
@@ -53,6 +55,7 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
     private final TokenHandler<Caller> token;
     private final Router router;
     private int openRequests;
+    private long flexBytes;
     private boolean stopping;
 
     /** The parts that the composition root provides. */
@@ -80,7 +83,7 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
         router.get(GatewayProtocol.MODELS + "/models").handler(this::listModels);
         router.get(GatewayProtocol.MODELS + "/models/*").handler(this::showModel);
         router.route(GatewayProtocol.MODELS + "/*")
-                .handler(bodies.handler(GatewayProtocol.LONGEST_REQUEST, this::callModel));
+                .handler(bodies.handler(GatewayProtocol.LONGEST_REQUEST, this::acceptModelCall));
         router.get(GatewayProtocol.TOOLS + ":server")
                 .handler(routing -> HttpReply.send(routing,
                         tools.list(parameter(routing, "server")).map(listed -> HttpReply.json(200, listed))));
@@ -159,8 +162,19 @@ public final class ModelGateway implements Handler<HttpServerRequest> {
                 "swarm");
     }
 
-    private Future<?> callModel(RoutingContext routing, Buffer body) {
+    private Future<?> acceptModelCall(RoutingContext routing, Buffer body) {
         var caller = caller(routing);
+        int bytes = caller.run().flex() ? body.length() : 0;
+        if (flexBytes + bytes > FLEX_BODIES) {
+            throw new SwarmException(ErrorCode.EXHAUSTED,
+                    "the requests that wait in the flex tier fill their share of the gateway's memory");
+        }
+        var call = callModel(routing, caller, body);
+        flexBytes += bytes;
+        return call.andThen(_ -> flexBytes -= bytes);
+    }
+
+    private Future<?> callModel(RoutingContext routing, GatewayCaller caller, Buffer body) {
         var path = routing.normalizedPath().substring(GatewayProtocol.MODELS.length());
         var method = routing.request().method();
         var query = routing.request().query();
