@@ -13,10 +13,12 @@ import io.claudeflow.swarm.mesh.agent.v1.ResultAck;
 import io.claudeflow.swarm.mesh.agent.v1.Step;
 import io.claudeflow.swarm.mesh.agent.v1.StepResult;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * acknowledged, and a newer attempt replaces an older one.
  */
 final class AgentSteps {
+    private static final long MAX_WAIT_MILLIS = 250;
+
     private final Swarm swarm;
     private final Host host;
     private final String agentUid;
@@ -37,6 +41,9 @@ final class AgentSteps {
     private final Set<Step> refused = new HashSet<>();
     private final Set<Step> begun = new HashSet<>();
     private final Set<Step> handedBack = new HashSet<>();
+    /** The items that were given ahead and have not begun, and the last ticket with which each item was returned. */
+    private final SequencedMap<Step, Assign> waiting = new LinkedHashMap<>();
+    private final Map<Step, Long> returned = new HashMap<>();
     private final @Nullable Runnable exit;
     private boolean draining;
 
@@ -53,6 +60,45 @@ final class AgentSteps {
     }
 
     void assign(Assign assign, int most) {
+        var step = assign.getStep();
+        long ticket = assign.getAhead().getTicket();
+        waiting.remove(step);
+        if (!assign.hasAhead() || knows(step)) {
+            decide(assign, most);
+        } else if (draining || returned.getOrDefault(step, 0L) == ticket) {
+            giveBack(step, ticket);
+        } else {
+            waiting.put(step, assign);
+            host.after(MAX_WAIT_MILLIS, () -> {
+                if (assign.equals(waiting.get(step))) {
+                    giveBack(step, ticket);
+                }
+            });
+            beginItems();
+        }
+    }
+
+    private boolean knows(Step step) {
+        return begun.contains(step) || refused.contains(step) || done.contains(step)
+                || unacknowledged.containsKey(step);
+    }
+
+    private void beginItems() {
+        while (!draining && !waiting.isEmpty()
+                && running.size() < waiting.firstEntry().getValue().getAhead().getSlots()) {
+            decide(waiting.pollFirstEntry().getValue(), Integer.MAX_VALUE);
+        }
+    }
+
+    private void giveBack(Step step, long ticket) {
+        waiting.remove(step);
+        returned.put(step, ticket);
+        say(AgentFrame.newBuilder()
+                .setReject(Reject.newBuilder().setStep(step).setTicket(ticket).setDraining(draining))
+                .build());
+    }
+
+    private void decide(Assign assign, int most) {
         var step = assign.getStep();
         var words = unacknowledged.get(step);
         var others = running.keySet()
@@ -101,6 +147,7 @@ final class AgentSteps {
 
     /** The process dies. */
     void die() {
+        waiting.clear();
         running().forEach(this::discard);
     }
 
@@ -127,6 +174,7 @@ final class AgentSteps {
         words.add(last);
         unacknowledged.put(step, words);
         words.forEach(this::say);
+        beginItems();
     }
 
     void cancel(CancelStep cancel) {
@@ -141,6 +189,8 @@ final class AgentSteps {
             });
         } else if (words != null) {
             words.forEach(this::say);
+        } else if (cancel.getTicket() != 0 && !knows(step)) {
+            giveBack(step, cancel.getTicket());
         } else if (!done.contains(step)) {
             end(step, Outcome.CANCELLED);
         }
@@ -148,6 +198,7 @@ final class AgentSteps {
 
     void acknowledged(ResultAck ack) {
         var step = ack.getStep();
+        waiting.remove(step);
         if (ack.getVerdict() == ResultAck.Verdict.FENCED) {
             discard(step);
         }

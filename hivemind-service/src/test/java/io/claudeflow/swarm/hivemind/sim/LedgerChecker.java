@@ -180,7 +180,7 @@ final class LedgerChecker {
 
     private void hold(Step step, int by) {
         var holder = step.holder();
-        if (holder != null) {
+        if (holder != null && !holder.isAhead()) {
             int held = load.merge(holder.agentUid(), by, Integer::sum);
             Violation.unless(held <= MAX_HELD, "holds too much", holder);
         }

@@ -60,7 +60,10 @@ final class TaskChecker {
         boolean begins = was.phase() != now.phase()
                 && (now.phase() == StepPhase.JOB_WANTED
                         || now.phase() == StepPhase.ASSIGNED && was.phase() != StepPhase.JOB_WANTED);
-        Violation.unless(now.begun() == was.begun() + (begins ? 1 : 0), "an attempt too many", after);
+        var holder = was.holder();
+        boolean returned = holder != null && holder.isAhead() && now.assignment() == null;
+        Violation.unless(now.begun() == was.begun() + (begins ? 1 : 0) - (returned ? 1 : 0), "an attempt too many",
+                after);
         checkpoint(was, now, begins, after);
         if (now.stored() != was.stored()) {
             Violation.unless(
