@@ -79,11 +79,11 @@ public final class ListSchema {
     private List<JsonNode> chain(JsonNode declared) {
         var chain = new ArrayList<>(List.of(declared));
         while (chain.size() <= MAX_DEPTH && !chain.getLast().has("properties") && !chain.getLast().has("items")) {
-            var target = chain.getLast().path("$ref").asText();
+            var target = ProviderSchemas.referenced(root, chain.getLast());
             var others = alternatives(chain.getLast()).filter(one -> !one.path("type").asText().equals("null"))
                     .toList();
-            if (target.matches("#(/.*)?")) {
-                chain.add(root.at(target.substring(1)));
+            if (target.isPresent()) {
+                chain.add(target.get());
             } else if (others.size() == 1) {
                 chain.add(others.getFirst());
             } else {

@@ -131,6 +131,8 @@ public final class ProviderSchemas {
 
     static Optional<JsonNode> referenced(JsonNode root, JsonNode part) {
         var target = part.path("$ref").asText();
-        return target.matches("#(/.*)?") ? Optional.of(root.at(target.substring(1))) : Optional.empty();
+        return target.equals("#") || target.startsWith("#/")
+                ? Optional.of(root.at(target.substring(1)))
+                : Optional.empty();
     }
 }
