@@ -131,6 +131,17 @@ class ItemsAheadTest extends TestLeader {
     }
 
     @Test
+    void itemsWhoseResultsWereHeldBackCompleteDespiteACancellation() {
+        submitItems(OnLost.RETRY);
+        finish(10, 3);
+        var item = assigned(agent).get(finished);
+        leader.applied(apply(new LedgerCommand.Cancel("t", "stop")));
+        finish(1, 3);
+
+        assertTrue(item.hasAhead() && step(item).hasCompleted());
+    }
+
+    @Test
     void aCancellationNamesTheTicket() {
         submitItems(OnLost.RETRY);
         finish(10, 3);

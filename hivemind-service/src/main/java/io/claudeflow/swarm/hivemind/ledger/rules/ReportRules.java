@@ -90,7 +90,7 @@ final class ReportRules {
         var step = reported(present.step(), report);
         remember(task, report);
         var value = report.value().isEmpty() ? null : report.value();
-        if (task.termination() != null && isOnlyCopyOfAnswer(task, step, report)) {
+        if (task.termination() != null && completesLate(task, step, report)) {
             attempts.completedLate(task, step, value, report.truncated());
             return STORED;
         }
@@ -122,11 +122,15 @@ final class ReportRules {
         return STORED;
     }
 
-    /** A retry continues a cancelled item from its checkpoint. A quiet item has none, so the retry would pay for its answer again. */
-    private static boolean isOnlyCopyOfAnswer(Task task, Step step, LedgerCommand.StepFinished report) {
+    /**
+     * Whether a retry would repeat work that has succeeded. An agent holds back the results of items that it got ahead, and a quiet item has no
+     * checkpoint with its answer.
+     */
+    private static boolean completesLate(Task task, Step step, LedgerCommand.StepFinished report) {
         var output = report.output();
-        return report.ending() == LedgerCommand.Ending.SUCCEEDED && step.checkpoint() == null
-                && task.isQuiet(step.path()) && (output == null || !output.reused());
+        var holder = step.holder();
+        return report.ending() == LedgerCommand.Ending.SUCCEEDED && (holder != null && holder.isAhead()
+                || step.checkpoint() == null && task.isQuiet(step.path()) && (output == null || !output.reused()));
     }
 
     private void timedOut(Task task, Step step, StepLifecycle.Why why) {
