@@ -43,7 +43,7 @@ final class MemberConfig {
         // out, its pod is gone, and it is removed without the wait for heartbeats.
         config.setProperty("hazelcast.socket.connect.timeout.seconds", "2");
         // Each member sends heartbeats to all others, so they should be rare.
-        config.setProperty("hazelcast.heartbeat.interval.seconds", "5");
+        config.setProperty("hazelcast.heartbeat.interval.seconds", "3");
         // Hazelcast replicates its counters (CRDTs) every second by default, but the mesh has none.
         config.getCRDTReplicationConfig().setReplicationPeriodMillis(Integer.MAX_VALUE);
 

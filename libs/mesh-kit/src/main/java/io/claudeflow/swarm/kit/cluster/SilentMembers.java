@@ -21,8 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SilentMembers {
     private static final long PERIOD_MILLIS = 2_000;
-    /** Members send a heartbeat every 5 s. */
-    private static final long MAX_SILENCE_MILLIS = 8_000;
+    /** Members send a heartbeat every 3 s. */
+    private static final long MAX_SILENCE_MILLIS = 7_000;
     /** Within this time, Linux sends at least three SYN packets. */
     private static final int CONNECT_TIMEOUT_MILLIS = 4_000;
 
