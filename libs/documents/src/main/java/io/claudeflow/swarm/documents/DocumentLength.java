@@ -23,6 +23,7 @@ public final class DocumentLength {
     /** A page of a fax has about this size. */
     private static final int TIFF_BYTES_PER_PAGE = 30_000;
     private static final int PAGE = Document.Attachment.TOKENS_PER_PAGE;
+    private static final String PDF_TYPE = "/Type";
     private static final Pattern PDF_PAGE = Pattern.compile("/Type\\s{0,9}/Page\\b");
     /** Since PDF 1.5, the objects of the pages may be compressed together. */
     private static final Pattern PDF_CONTAINER = Pattern
@@ -39,7 +40,7 @@ public final class DocumentLength {
     /** A file that cannot be read counts by its size. The error is left to the item that reads it. */
     public static long tokens(FileVersion file) {
         try {
-            return (long) (new DocumentLength().of(file.head(MAX_BYTES), 0)
+            return (long) (new DocumentLength().of(file.head((int) Math.min(file.size(), MAX_BYTES)), 0)
                     * Math.max(1, (double) file.size() / MAX_BYTES));
         } catch (IOException e) {
             return file.size() / OPAQUE_BYTES_PER_TOKEN;
@@ -79,22 +80,35 @@ public final class DocumentLength {
 
     private long ofPdf(byte[] bytes, int depth) {
         var source = new String(bytes, StandardCharsets.ISO_8859_1);
-        long pages = PDF_PAGE.matcher(source).results().count();
+        var page = PDF_PAGE.matcher(source);
+        var stream = PDF_CONTAINER.matcher(source);
+        long pages = 0;
         long attached = 0;
-        for (var stream = PDF_CONTAINER.matcher(source); stream.find() && bytesLeft > 0;) {
-            try (var in = new InflaterInputStream(
-                    new ByteArrayInputStream(bytes, stream.end(), bytes.length - stream.end()))) {
-                var content = read(in);
+        int content = 0;
+        // A search for the plain text is several times as fast as one for the patterns.
+        for (int at = source.indexOf(PDF_TYPE); at >= 0; at = source.indexOf(PDF_TYPE, at + 1)) {
+            if (page.region(at, source.length()).lookingAt()) {
+                pages++;
+            } else if (at >= content && bytesLeft > 0 && stream.region(at, source.length()).lookingAt()) {
+                content = stream.end();
+                var unpacked = inflate(bytes, content);
                 if (stream.group(1).equals("ObjStm")) {
-                    pages += PDF_PAGE.matcher(new String(content, StandardCharsets.ISO_8859_1)).results().count();
+                    pages += PDF_PAGE.matcher(new String(unpacked, StandardCharsets.ISO_8859_1)).results().count();
                 } else {
-                    attached += of(content, depth + 1);
+                    attached += of(unpacked, depth + 1);
                 }
-            } catch (IOException encryptedOrNotCompressed) {
-                // If no page is found, the size of the file counts.
             }
         }
         return pages == 0 ? bytes.length / OPAQUE_BYTES_PER_TOKEN : pages * PAGE + attached;
+    }
+
+    /** Returns no bytes for a stream that is encrypted or not compressed. */
+    private byte[] inflate(byte[] bytes, int from) {
+        try (var in = new InflaterInputStream(new ByteArrayInputStream(bytes, from, bytes.length - from))) {
+            return read(in);
+        } catch (IOException encryptedOrNotCompressed) {
+            return new byte[0];
+        }
     }
 
     private long ofZip(byte[] bytes, int depth) throws IOException {

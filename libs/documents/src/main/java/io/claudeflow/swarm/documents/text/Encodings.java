@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.tika.detect.BOMDetector;
 import org.apache.tika.detect.CompositeEncodingDetector;
 import org.apache.tika.detect.DefaultEncodingDetector;
@@ -38,8 +40,10 @@ public final class Encodings {
     private static final byte ESCAPE = 0x1B;
     /** An HTML file declares its encoding within this many bytes. */
     private static final int DECLARING_BYTES = 64 << 10;
-    private static final Pattern OTHER_DECLARATION = Pattern
-            .compile("(?i)(?:charset|encoding)\\s*+=\\s*+[\"']?+(?!utf-?8)");
+    /** These are for a text in lower case. A pattern that begins with a plain word is found several times as fast as any other. */
+    private static final List<Pattern> OTHER_DECLARATIONS = Stream.of("charset", "encoding")
+            .map(word -> Pattern.compile(word + "\\s*+=\\s*+[\"']?+(?!utf-?8)"))
+            .toList();
     private static final Charset USUAL = Charset.forName("windows-1252");
     /** Fewer bytes outside ASCII are no proof of another encoding than the usual one. */
     private static final int CONVINCING_BYTES = 16;
@@ -100,8 +104,12 @@ public final class Encodings {
         }
         var text = new String(saved, StandardCharsets.UTF_8);
         return text.indexOf('\uFFFD') < 0 && text.indexOf(0) < 0 && text.indexOf(ESCAPE) < 0
-                && (text.indexOf('<') < 0
-                        || !OTHER_DECLARATION.matcher(text).region(0, Math.min(text.length(), DECLARING_BYTES)).find());
+                && (text.indexOf('<') < 0 || !declaresOther(text));
+    }
+
+    private static boolean declaresOther(String text) {
+        var head = text.substring(0, Math.min(text.length(), DECLARING_BYTES)).toLowerCase(Locale.ROOT);
+        return OTHER_DECLARATIONS.stream().anyMatch(declaration -> declaration.matcher(head).find());
     }
 
     private static Charset of(byte[] saved, @Nullable String declared, Consumer<String> warnings) {

@@ -6,6 +6,7 @@ import io.claudeflow.swarm.documents.TokenEstimate;
 import io.claudeflow.swarm.kit.text.JsonTree;
 import io.claudeflow.swarm.mesh.llm.DefaultBudget;
 import io.claudeflow.swarm.workspace.files.FileVersion;
+import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class MeasuredBudget {
     /** This annotation holds a measured budget, so that a copy of the task with other items can tell that budget from a limit that a person has set. */
     static final String ANNOTATION = "swarm.claudeflow.io/default-budget";
+    /** The heap has room for the two largest files that are read. */
+    private static final int THREADS = 2;
 
     private MeasuredBudget() {}
 
@@ -24,8 +27,10 @@ final class MeasuredBudget {
             @Nullable JsonNode schema) {
         long question = TokenEstimate.tokens(prompt + (schema == null ? "" : JsonTree.text(schema)));
         boolean hasList = schema != null && hasList(schema);
-        return DefaultBudget.of(candidates,
-                items.mapToLong(item -> kind.tokens(question, DocumentLength.tokens(item), hasList)).sum());
+        var tokens = items.parallel().mapToLong(item -> kind.tokens(question, DocumentLength.tokens(item), hasList));
+        try (var threads = new ForkJoinPool(THREADS)) {
+            return DefaultBudget.of(candidates, threads.submit(tokens::sum).join());
+        }
     }
 
     private static boolean hasList(JsonNode schema) {
