@@ -33,6 +33,8 @@ public record Uploader(MemoryClient memory, Listener listener) {
             .asPredicate();
     /** A larger document may be a part by itself, which fits the swarm only if it is compressed. */
     private static final long MAX_STORED_BYTES = 8 << 20;
+    /** All items of a task that are this short fit the smallest limit of an upload without compression. */
+    private static final long SHORT_BYTES = 512;
 
     /** Returns the name of the upload. Throws a SwarmException. */
     public String upload(SortedMap<String, FileVersion> files) throws InterruptedException {
@@ -40,12 +42,12 @@ public record Uploader(MemoryClient memory, Listener listener) {
     }
 
     /**
-     * The same for the documents of a table, whose parts are cut to fit without compression. PDFs, pictures and office files are stored as they are:
-     * deflating them again would take longer than all the rest of the upload, and save less than a fifth.
+     * The same for the documents or rows of a table. Short rows, PDFs, pictures and office files are stored as they are: deflating them would take longer
+     * than all the rest of the upload, and save little.
      */
-    public String uploadDocuments(SortedMap<String, FileVersion> files) throws InterruptedException {
-        return upload(List.of(files), (name, file) -> file.size() <= MAX_STORED_BYTES && COMPRESSED.test(name))
-                .getFirst();
+    public String uploadItems(SortedMap<String, FileVersion> files) throws InterruptedException {
+        return upload(List.of(files), (name, file) -> file.size() <= SHORT_BYTES
+                || file.size() <= MAX_STORED_BYTES && COMPRESSED.test(name)).getFirst();
     }
 
     /** Makes an upload of each group, and returns their names. The limits apply to all of them together. Throws a SwarmException. */

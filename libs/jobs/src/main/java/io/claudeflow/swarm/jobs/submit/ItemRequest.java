@@ -235,8 +235,7 @@ public record ItemRequest(@Nullable String each, @Nullable Boolean isolate, List
             return null;
         }
         try (var memory = Services.memory(api, swarm)) {
-            var uploader = new Uploader(memory, listener);
-            return items.documents() ? uploader.uploadDocuments(items.data()) : uploader.upload(items.data());
+            return new Uploader(memory, listener).uploadItems(items.data());
         } catch (SwarmException e) {
             if (items.documents() && items.data().size() == 1 && e.code().equals(Usage.UPLOAD_OVER_LIMIT)) {
                 throw new SwarmException(e.code(), "the document " + items.names().getFirst() + " has "

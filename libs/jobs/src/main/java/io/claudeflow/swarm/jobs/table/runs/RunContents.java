@@ -13,7 +13,6 @@ import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.workspace.files.FileVersion;
-import io.claudeflow.swarm.workspace.files.ZipFiles;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,8 +24,10 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.zip.ZipFile;
 
 /**
  * Finds the digest of each item's content, to which corrections belong. The agent reports the digest with the sources. For a run without sources, the
@@ -162,7 +163,16 @@ public final class RunContents {
                     stored.path("parts").asInt(), stored.path("bytes").asLong(), stored.path("digest").textValue(),
                     null)
                     .open(upload, memory::part), file);
-            return reader.read(ZipFiles.read(file));
+            // The modes of the files are not needed, and without them the index is read several times as fast.
+            try (var zip = new ZipFile(file.toFile())) {
+                var files = new TreeMap<String, FileVersion>();
+                zip.stream()
+                        .filter(entry -> !entry.isDirectory())
+                        .forEach(entry -> files.put(entry.getName(),
+                                new FileVersion(FileVersion.Mode.PLAIN, entry.getSize(),
+                                        () -> zip.getInputStream(entry))));
+                return reader.read(files);
+            }
         }
     }
 }

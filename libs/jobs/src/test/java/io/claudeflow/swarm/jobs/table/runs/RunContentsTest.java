@@ -18,6 +18,8 @@ import io.claudeflow.swarm.jobs.table.items.ItemList;
 import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.artifact.StoredArchive;
 import io.claudeflow.swarm.workspace.files.FileVersion;
+import io.claudeflow.swarm.workspace.files.ZipFiles;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,12 +30,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.Deflater;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The stored form of the pin with the digests of a job's documents. The memory of this test has no uploads. */
+/** The stored form of the pin with the digests of a job's documents. The memory of this test has only the uploads that a test stores. */
 class RunContentsTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden");
 
@@ -94,6 +97,30 @@ class RunContentsTest {
         }
 
         assertEquals(List.of(Sha256.hex("first"), Sha256.hex("second")), runs.stream().map(RunContents::of).toList());
+    }
+
+    @Test
+    void anUploadIsReadWhetherItsFilesAreCompressedOrNot() throws IOException {
+        var texts = Map.of("empty", "", "a\\ü.txt", "short", "folder/long", "long ".repeat(1_000));
+        var files = new TreeMap<String, FileVersion>();
+        texts.forEach((name, text) -> files.put(name, file(text)));
+        var zip = new ByteArrayOutputStream();
+        ZipFiles.write(files, zip, Deflater.BEST_SPEED, (_, file) -> file.size() < 100, _ -> {});
+        var upload = StoredArchive.UPLOAD + "0";
+        stored.put(StoredArchive.UPLOADS + "/" + upload, "{\"parts\": 1}".getBytes(StandardCharsets.UTF_8));
+        stored.put(StoredArchive.UPLOADS + "/" + upload + "/0", zip.toByteArray());
+        var read = new TreeMap<String, String>();
+
+        try (var memory = memory()) {
+            var _ = RunContents.read(memory, upload, entries -> {
+                for (var entry : entries.entrySet()) {
+                    read.put(entry.getKey(), new String(entry.getValue().bytes(), StandardCharsets.UTF_8));
+                }
+                return read;
+            });
+        }
+
+        assertEquals(texts, read);
     }
 
     private static FileVersion file(String text) {
