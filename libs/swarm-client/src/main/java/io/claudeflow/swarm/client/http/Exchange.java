@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.client.http;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -43,8 +44,12 @@ public final class Exchange {
 
     /** Sends the request and reads the response up to its body. */
     public static Answer run(Request request, InputStream from, OutputStream to) throws IOException {
-        to.write(bytes(request));
-        to.flush();
+        var out = new BufferedOutputStream(to);
+        out.write(head(request));
+        if (request.body() != null) {
+            out.write(request.body());
+        }
+        out.flush();
         var in = new BufferedInputStream(from);
         var status = line(in).split(" ", 3);
         if (status.length < 2 || !status[0].startsWith("HTTP/1.")) {
@@ -60,7 +65,7 @@ public final class Exchange {
         return new Answer(Integer.parseInt(status[1]), headers, new Body(in, headers));
     }
 
-    private static byte[] bytes(Request request) throws IOException {
+    private static byte[] head(Request request) {
         var head = new StringBuilder(request.method()).append(' ')
                 .append(request.path())
                 .append(" HTTP/1.1\r\n");
@@ -76,10 +81,7 @@ public final class Exchange {
         if (body != null) {
             head.append(LENGTH).append(": ").append(body.length).append("\r\n");
         }
-        var bytes = new ByteArrayOutputStream();
-        bytes.write(head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
-        bytes.write(body == null ? new byte[0] : body);
-        return bytes.toByteArray();
+        return head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Removes line breaks, so that user input cannot add headers. */
