@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 final class DoubtfulRows {
     private static final int MAX_NAMED = 3;
     private static final int MAX_VALUE_CHARS = 40;
-    private static final Pattern RULE = Pattern.compile("(?=.*(--|==|:-|-:))[-=:+| ]{3,}");
+    private static final Pattern RULE = Pattern.compile("(?=[-=:+| ]*(--|==|:-|-:))[-=:+| ]{3,}");
 
     private DoubtfulRows() {}
 

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.jobs.table.answers;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import io.claudeflow.swarm.tables.table.JsonCells;
 import io.claudeflow.swarm.tables.table.JsonCells.Cell;
 import java.util.Comparator;
@@ -35,7 +34,7 @@ public record AnswerPart(Key key, String pointer, AnswerSchema schema, Cell cell
     }
 
     public static String step(String field) {
-        return JsonPointer.empty().appendProperty(field).toString();
+        return "/" + field.replace("~", "~0").replace("/", "~1");
     }
 
     public boolean isArray() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -53,13 +54,15 @@ public record AnswerSchema(JsonNode root, List<JsonNode> alternatives) {
     }
 
     public static AnswerSchema of(JsonNode root) {
-        return of(root, Stream.of(root));
+        var alternatives = new ArrayList<JsonNode>();
+        collect(root, root, alternatives);
+        return new AnswerSchema(root, alternatives);
     }
 
-    private static AnswerSchema of(JsonNode root, Stream<JsonNode> schemas) {
-        var alternatives = new ArrayList<JsonNode>();
-        schemas.forEach(schema -> collect(root, schema, alternatives));
-        return new AnswerSchema(root, alternatives);
+    private AnswerSchema inner(UnaryOperator<JsonNode> part) {
+        var found = new ArrayList<JsonNode>();
+        alternatives.forEach(schema -> collect(root, part.apply(schema), found));
+        return new AnswerSchema(root, found);
     }
 
     private static void collect(JsonNode root, JsonNode schema, List<JsonNode> found) {
@@ -77,11 +80,11 @@ public record AnswerSchema(JsonNode root, List<JsonNode> alternatives) {
     }
 
     public AnswerSchema field(String name) {
-        return of(root, values("properties").map(properties -> properties.path(name)));
+        return inner(schema -> schema.path("properties").path(name));
     }
 
     public AnswerSchema element() {
-        return of(root, values("items"));
+        return inner(schema -> schema.path("items"));
     }
 
     public List<String> fields() {
@@ -90,14 +93,14 @@ public record AnswerSchema(JsonNode root, List<JsonNode> alternatives) {
 
     /** The fields in the order of their columns; empty if the answers decide that. */
     public List<String> columnOrder() {
-        return values("title").anyMatch(title -> title.asText().equals(ORDERED_TITLE))
+        return has("title", ORDERED_TITLE)
                 ? values("required").flatMap(JsonNode::valueStream).map(JsonNode::asText).toList()
                 : List.of();
     }
 
     /** Whether this is a schema that {@link #ofRecords} has made. */
     public boolean hasRecords() {
-        return values("title").anyMatch(title -> title.asText().equals(RECORDS_TITLE));
+        return has("title", RECORDS_TITLE);
     }
 
     /** Whether the schema says that the value may be an array. */
@@ -106,7 +109,7 @@ public record AnswerSchema(JsonNode root, List<JsonNode> alternatives) {
     }
 
     public boolean isDate() {
-        return values("format").anyMatch(format -> format.asText().equals("date"));
+        return has("format", "date");
     }
 
     /** Whether the schema names this type, or names no type at all. */
@@ -119,6 +122,16 @@ public record AnswerSchema(JsonNode root, List<JsonNode> alternatives) {
         return values("type").flatMap(named -> named.isArray() ? named.valueStream() : Stream.of(named))
                 .map(JsonNode::asText)
                 .toList();
+    }
+
+    /** It is called for each cell of a table, where a stream would take much of the time. */
+    private boolean has(String keyword, String value) {
+        for (var schema : alternatives) {
+            if (schema.path(keyword).asText().equals(value)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Stream<JsonNode> values(String keyword) {

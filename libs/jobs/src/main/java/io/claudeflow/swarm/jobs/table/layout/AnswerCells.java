@@ -116,7 +116,8 @@ final class AnswerCells {
     /** Gives the cell of a part its type and its sources. */
     AnswerPart marked(AnswerPart part) {
         var cell = part.schema().isDate() ? part.cell().asDate() : part.cell();
-        return new AnswerPart(part.key(), part.pointer(), part.schema(), cell.withSources(sourcesAt(part.pointer())));
+        return new AnswerPart(part.key(), part.pointer(), part.schema(),
+                cell.withSources(sources.isEmpty() ? List.of() : sourcesAt(part.pointer())));
     }
 
     /** Returns the sources of a value and of all values inside it. Those that were not found come first. */

@@ -47,11 +47,13 @@ public final class StoredRuns extends AbstractList<JsonNode> implements RandomAc
     /**
      * Returns a list of values that are computed from these runs. If the runs are in a file, each value is computed on demand instead of being kept in
      * the heap.
+     *
+     * @param element may be called by several threads at once
      */
     public static <T> List<T> view(List<JsonNode> runs, int size, IntFunction<T> element) {
         return runs instanceof StoredRuns
                 ? new ComputedList<>(size, element)
-                : IntStream.range(0, size).mapToObj(element).toList();
+                : IntStream.range(0, size).parallel().mapToObj(element).toList();
     }
 
     @Override
