@@ -5,6 +5,7 @@ import io.claudeflow.swarm.documents.Gaps;
 import io.claudeflow.swarm.documents.PageNumbers;
 import io.claudeflow.swarm.documents.Passage;
 import io.claudeflow.swarm.documents.convert.pdf.BundledFont;
+import io.claudeflow.swarm.documents.convert.pdf.KeptFonts;
 import io.claudeflow.swarm.documents.convert.pdf.PagePictures;
 import io.claudeflow.swarm.documents.convert.pdf.PageReader;
 import io.claudeflow.swarm.documents.page.PageText;
@@ -16,14 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pdfbox.Loader;
-import org.apache.pdfbox.cos.COSObject;
 import org.apache.pdfbox.multipdf.PageExtractor;
-import org.apache.pdfbox.pdmodel.DefaultResourceCache;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
 import org.apache.pdfbox.pdmodel.font.FontMappers;
-import org.apache.pdfbox.pdmodel.font.PDFont;
-import org.jspecify.annotations.Nullable;
 
 /** Opens, checks, splits and renders PDFs, with PDFBox. */
 final class PdfFiles {
@@ -33,14 +30,6 @@ final class PdfFiles {
 
     static {
         FontMappers.set(new BundledFont());
-    }
-
-    /** PDFBox would parse a font again for each page. The collector still frees a font when it needs the room. */
-    private static final class FontKeepingCache extends DefaultResourceCache {
-        @Override
-        public @Nullable PDFont removeFont(COSObject font) {
-            return null;
-        }
     }
 
     private PdfFiles() {}
@@ -57,7 +46,7 @@ final class PdfFiles {
             var pdf = Files.size(file) > MAX_HEAP_BYTES
                     ? Loader.loadPDF(file.toFile())
                     : Loader.loadPDF(Files.readAllBytes(file));
-            pdf.setResourceCache(new FontKeepingCache());
+            pdf.setResourceCache(new KeptFonts());
             if (pdf.getNumberOfPages() == 0) {
                 pdf.close();
                 throw new UnreadableException("is empty: it has no pages");

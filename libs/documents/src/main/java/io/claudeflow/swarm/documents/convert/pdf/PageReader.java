@@ -54,8 +54,10 @@ public final class PageReader extends PDFTextStripper {
     private int unknownGlyphs;
     private List<PlacedGlyphs> placed = List.of();
 
+    /** Take the pages from the PDF only after this call. It can no longer be drawn then, because its fonts lack their outlines. */
     public PageReader(PDDocument pdf) {
         document = pdf;
+        pdf.setResourceCache(new TextFonts());
         form = new FormEntries(pdf.getDocumentCatalog().getAcroForm(null));
         layers = new Layers(pdf.getDocumentCatalog().getOCProperties());
         setShouldSeparateByBeads(false);
