@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.documents.source;
 
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,6 +36,12 @@ record DateForm(Pattern pattern, boolean nameFirst, QuickTest test) {
 
     static Pattern pattern(String expression) {
         return Pattern.compile(expression, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
+    }
+
+    /** Returns this form for only those dates whose first number is one of these. Its own test has to refuse long numbers. */
+    DateForm onlyFor(Set<Integer> numbers) {
+        return new DateForm(pattern, nameFirst, (text, digits, end) -> test.passes(text, digits, end)
+                && numbers.contains(Integer.parseInt(text, end - digits, end, 10)));
     }
 
     /** Reports each match in the section. */

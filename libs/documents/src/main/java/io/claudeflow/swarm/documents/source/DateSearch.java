@@ -70,6 +70,7 @@ final class DateSearch {
     private final Set<String> dayFirst = new HashSet<>();
     private final Set<String> monthFirst = new HashSet<>();
     private final Set<Integer> wantedYears;
+    private final Set<Integer> wantedDays;
     /** The file's complete dates. One that has two readings is in the first period with the day first, and in the second with the month first. */
     private final List<DocumentPeriod> periods = List.of(new DocumentPeriod(), new DocumentPeriod());
     private final List<BeforeName> undecided = new ArrayList<>();
@@ -80,8 +81,10 @@ final class DateSearch {
 
     DateSearch(List<Section> file, Hits hits) {
         this.hits = hits;
-        wantedYears = Stream.concat(hits.wanted(Term.Day.class).map(day -> day.date().getYear()),
-                hits.wanted(Term.Minute.class).map(minute -> minute.time().getYear())).collect(Collectors.toSet());
+        var wanted = Stream.concat(hits.wanted(Term.Day.class).map(Term.Day::date),
+                hits.wanted(Term.Minute.class).map(minute -> minute.time().toLocalDate())).toList();
+        wantedYears = wanted.stream().map(LocalDate::getYear).collect(Collectors.toSet());
+        wantedDays = wanted.stream().map(LocalDate::getDayOfMonth).collect(Collectors.toSet());
         file.forEach(section -> NUMERIC.scan(section, this::learn));
     }
 
@@ -173,7 +176,7 @@ final class DateSearch {
             }
         });
         for (var form : List.of(DAY_AND_NAME, NAME_AND_DAY)) {
-            form.scan(section, date -> {
+            form.onlyFor(wantedDays).scan(section, date -> {
                 if (!taken.get(date.start("name")) && !taken.get(date.start("day"))
                         && !date.group().matches(".*['’]\\d\\d")) {
                     named(date, wantedYears, false).filter(this::fitsPeriod)

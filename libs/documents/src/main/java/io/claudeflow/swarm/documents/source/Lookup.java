@@ -103,6 +103,9 @@ public record Lookup(Map<String, Place> found, List<String> missing, Map<String,
                     .filter(section -> section.text.contains("}@"))
                     .forEach(section -> findSharedDomains(section, hits));
         }
+        if (hits.wanted(Term.class).allMatch(Term.Words.class::isInstance)) {
+            return hits;
+        }
         // Each attachment has its own notation.
         var files = sections.stream()
                 .collect(Collectors.groupingBy(section -> section.passage.file(), LinkedHashMap::new,
