@@ -88,6 +88,11 @@ public final class Converted implements Closeable {
             result.close();
             throw new IOException(result.reply.error());
         }
+        // These jobs come before the first request for an item. The others serve a person or a running conversation.
+        if ((request.job() == Conversion.Job.SECTIONS || request.job() == Conversion.Job.PDF_CHECK)
+                && wanted.getAsBoolean()) {
+            Converters.awaitGroup();
+        }
         return result;
     }
 

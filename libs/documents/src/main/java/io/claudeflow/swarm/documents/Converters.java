@@ -1,6 +1,7 @@
 package io.claudeflow.swarm.documents;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -16,6 +17,8 @@ final class Converters {
     /** The one that was used last is first, because its code is compiled already. */
     private static final Deque<Idle> IDLE = new ConcurrentLinkedDeque<>();
 
+    private static final ResultGroups GROUPS = new ResultGroups(24, Duration.ofMillis(500));
+
     private record Idle(ConverterProcess process, long sinceNanos) {}
 
     interface Work<T> {
@@ -26,7 +29,12 @@ final class Converters {
 
     /** Waits for a free process. Throws CancellationException once the result is no longer wanted. */
     static <T> T use(BooleanSupplier wanted, Work<T> work) throws IOException {
-        DocumentMemory.acquire(FREE, 1, wanted);
+        GROUPS.enqueued();
+        try {
+            DocumentMemory.acquire(FREE, 1, wanted);
+        } finally {
+            GROUPS.dequeued();
+        }
         try {
             var process = take();
             try {
@@ -40,6 +48,11 @@ final class Converters {
         } finally {
             FREE.release();
         }
+    }
+
+    /** Waits until the caller's result leaves with its group, which takes half a second at most. See {@link ResultGroups}. */
+    static void awaitGroup() {
+        GROUPS.add().join();
     }
 
     private static ConverterProcess take() throws IOException {
