@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.executor;
 
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.bus.Json;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import java.util.List;
@@ -12,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 public record AgentFields(@Nullable String setup, @Nullable String borrow, @Nullable List<String> protect,
         ItemSettings.@Nullable Each each, @Nullable String reuse, @Nullable Boolean network, @Nullable Boolean flex) {
     public static final AgentFields NONE = Json.read("{}", AgentFields.class);
+    /** They are read several times for each item of a task. */
+    private static final LruCache<String, AgentFields> RECENT = new LruCache<>(16);
 
     public static AgentFields read(String json) {
-        return json.isEmpty() ? NONE : Json.read(json, AgentFields.class);
+        return json.isEmpty() ? NONE : RECENT.get(json, () -> Json.read(json, AgentFields.class));
     }
 }

@@ -22,6 +22,8 @@ final class AnswerDates {
     private static final Pattern YEAR_LAST = Pattern.compile("(\\d\\d?)([-./])(\\d\\d?)\\2(\\d{4})");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-./])(\\d\\d?)\\2(\\d\\d?)");
     private static final int MONTHS = 12;
+    private static final LastSchema<Boolean> HAS_DATES = new LastSchema<>(
+            schema -> schema.toString().contains("\"format\":\"date\""));
 
     private final JsonNode root;
 
@@ -31,7 +33,7 @@ final class AnswerDates {
 
     /** Changes only the reply's text. The provider gets its own message back. */
     static Entry.Reply converted(Entry.Reply reply, JsonNode schema) {
-        if (reply.incomplete() || !schema.toString().contains("\"format\":\"date\"")) {
+        if (reply.incomplete() || !HAS_DATES.apply(schema)) {
             return reply;
         }
         return JsonValues.inAnswer(reply.text())

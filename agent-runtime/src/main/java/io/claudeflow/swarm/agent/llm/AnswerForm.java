@@ -22,6 +22,7 @@ final class AnswerForm {
     private static final int MAX_CHARS = 4_000;
     private static final Map<String, String> TEXTS = Map.of("date", "YYYY-MM-DD", "time", "hh:mm:ss+hh:mm",
             "date-time", "YYYY-MM-DDThh:mm:ss+hh:mm", "uri", "https://...");
+    private static final LastSchema<String> FORM = new LastSchema<>(schema -> new AnswerForm(schema).of(schema, 0));
 
     private final JsonNode root;
     private int partsLeft = MAX_CHARS;
@@ -33,7 +34,7 @@ final class AnswerForm {
     /** The line that follows the schema in a prompt, with the line break before it; empty if no short form describes the schema. */
     static String line(JsonNode schema, boolean forItem) {
         var onDates = forItem ? ON_DATES_OF_ITEMS : ON_DATES;
-        var form = new AnswerForm(schema).of(schema, 0);
+        var form = FORM.apply(schema);
         return form.length() <= MAX_CHARS && (form.startsWith("{\"") || form.startsWith("["))
                 ? LEAD + form + (form.contains("YYYY-MM-DD\"") ? onDates : "")
                 : "";

@@ -1,5 +1,7 @@
 package io.claudeflow.swarm.agent.llm;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,6 +20,7 @@ final class AnswerFormat {
     static final int MAX_DEPTH = 12;
     /** References are replaced by their targets, which can multiply the size of a schema. */
     private static final int MAX_PARTS = 5_000;
+    private static final Map<OpenObjects, LastSchema<Optional<JsonNode>>> FORMATS = new ConcurrentHashMap<>();
 
     private final JsonNode root;
     private final OpenObjects openObjects;
@@ -40,6 +43,11 @@ final class AnswerFormat {
 
     /** Empty if providers would refuse the format or misread it, as for a map, a value of any type or a recursive type. */
     static Optional<JsonNode> of(JsonNode schema, OpenObjects openObjects) {
+        return FORMATS.computeIfAbsent(openObjects, _ -> new LastSchema<>(given -> derive(given, openObjects)))
+                .apply(schema);
+    }
+
+    private static Optional<JsonNode> derive(JsonNode schema, OpenObjects openObjects) {
         var format = JsonNodeFactory.instance.objectNode();
         return new AnswerFormat(schema, openObjects).copy(schema, format, 0) ? Optional.of(format) : Optional.empty();
     }

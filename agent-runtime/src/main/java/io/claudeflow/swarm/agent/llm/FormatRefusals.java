@@ -2,7 +2,6 @@ package io.claudeflow.swarm.agent.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.claudeflow.swarm.kit.text.Sha256;
 import io.claudeflow.swarm.mesh.gateway.ModelApi;
 import io.claudeflow.swarm.mesh.gateway.ProviderQuirks;
 import java.time.Duration;
@@ -24,12 +23,12 @@ public final class FormatRefusals {
     private static final Duration FIRST_ANSWER_TIMEOUT = Duration.ofSeconds(1);
     /** A format is tried again after this time, because the server may have been updated. */
     private static final Duration LIFETIME = Duration.ofHours(1);
-    private static final int MAX_REMEMBERED_FORMATS = 1_000;
+    private static final int MAX_REMEMBERED_FORMATS = 200;
     private static final Pattern NAMES_FORMAT = Pattern
             .compile(
                     "(?i)response.?format|output_config|text\\.format|schema|grammar|structured.output|guided.decoding");
 
-    private final SequencedMap<String, Trial> trials = new LinkedHashMap<>();
+    private final SequencedMap<List<Object>, Trial> trials = new LinkedHashMap<>();
 
     private enum Verdict {
         UNKNOWN,
@@ -53,7 +52,7 @@ public final class FormatRefusals {
         }
         var plain = fields.objectNode();
         plain.setAll(fields);
-        var trial = trial(Sha256.hex(target + plain.remove(field)));
+        var trial = trial(List.of(target, plain.remove(field)));
         if (trial.begun().getAndSet(true)) {
             var _ = trial.answered().join();
         }
@@ -97,7 +96,7 @@ public final class FormatRefusals {
                 .isPresent();
     }
 
-    private synchronized Trial trial(String key) {
+    private synchronized Trial trial(List<Object> key) {
         long now = System.nanoTime();
         while (!trials.isEmpty() && (trials.size() > MAX_REMEMBERED_FORMATS
                 || now - trials.firstEntry().getValue().nanos() > LIFETIME.toNanos())) {

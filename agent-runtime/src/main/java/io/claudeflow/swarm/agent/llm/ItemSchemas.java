@@ -39,7 +39,7 @@ public final class ItemSchemas implements Schemas {
             return List.of();
         }
         var violations = strict.violations(schema, value);
-        fitting = violations.isEmpty() ? List.of(schema.deepCopy(), value.deepCopy()) : fitting;
+        fitting = violations.isEmpty() ? List.of(schema, value.deepCopy()) : fitting;
         return violations;
     }
 

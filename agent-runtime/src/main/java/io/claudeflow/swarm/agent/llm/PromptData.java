@@ -15,6 +15,7 @@ public final class PromptData {
     public static final String ITEM = "item";
     /** The name of the block that says what the candidates before this one have tried. */
     public static final String EARLIER_CANDIDATES = "earlier candidates";
+    private static final Pattern END_TAG = Pattern.compile("(?i)</data");
     private static final Pattern BLOCK = Pattern.compile("(\\n\\n<data name=\"[^\\n]*\">\\n)(.*?)(\\n</data>)",
             Pattern.DOTALL);
     /** Less than this is of no use to a model. */
@@ -23,7 +24,7 @@ public final class PromptData {
     private PromptData() {}
 
     static String block(String name, String value) {
-        return "<data name=" + JsonText.quoted(name) + ">\n" + value.replaceAll("(?i)</data", "<\\\\/data")
+        return "<data name=" + JsonText.quoted(name) + ">\n" + (value.contains("</") ? END_TAG.matcher(value).replaceAll("<\\\\/data") : value)
                 + "\n</data>";
     }
 

@@ -57,6 +57,7 @@ public final class Prompts {
 
     /** The type that an agent gets when its SwarmCluster specifies none. */
     private static final String DEFAULT_AGENT_TYPE = "specialist";
+    private static final LastSchema<String> SCHEMA_TEXT = new LastSchema<>(JsonNode::toString);
 
     private Prompts() {}
 
@@ -118,7 +119,7 @@ public final class Prompts {
         var text = new ArrayList<>(List.of(task.strip()));
         data.forEach((name, value) -> text.add(PromptData.block(name, value)));
         if (answer != null) {
-            text.add("Your last message has to be only JSON that fits this schema: " + answer
+            text.add("Your last message has to be only JSON that fits this schema: " + SCHEMA_TEXT.apply(answer)
                     + (work == Work.WITHOUT_TOOLS ? AnswerForm.line(answer, data.containsKey(PromptData.ITEM)) : ""));
         }
         return new Entry.Prompt(model.choice().api(), String.join("\n", system), String.join("\n\n", text),

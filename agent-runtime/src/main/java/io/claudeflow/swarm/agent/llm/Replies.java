@@ -66,7 +66,7 @@ public final class Replies {
                     "the answer may be incomplete, because the provider gave the finish reason "
                             + shortened(parsed.reason()));
         }
-        var text = REASONING.matcher(parsed.text()).replaceFirst("");
+        var text = parsed.text().contains("<") ? REASONING.matcher(parsed.text()).replaceFirst("") : parsed.text();
         boolean speaks = !text.isBlank() || !parsed.calls().isEmpty();
         if (finish == ProviderQuirks.Finish.CUT || !speaks && !dialect.hasOtherContent(parsed.raw())) {
             return new Entry.Reply(null, text, List.of(), parsed.tokens(), answer.spent(), prefix, null);

@@ -55,6 +55,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One running step, with everything that its script can request from the agent. Used on one Vert.x context. */
 final class RunningStep implements ScriptCalls {
+    /** Every step ends with this reason, and a stack trace for each would be of no use. */
+    private static final SwarmException OVER = new SwarmException(ErrorCode.UNAVAILABLE, "the run is over");
+
     private final StepDependencies tools;
     private final Assign assign;
     private final LastActivity activity;
@@ -240,7 +243,7 @@ final class RunningStep implements ScriptCalls {
     /** Ends all requests of the step; returns a checkpoint that has to be sent before the step's result. */
     Optional<AgentFrame> end() {
         var open = checkpoints.open();
-        end(new SwarmException(ErrorCode.UNAVAILABLE, "the run is over"));
+        end(OVER);
         return open;
     }
 

@@ -30,7 +30,11 @@ public record StepItem(FileVersion data, @Nullable String text, @Nullable FileVe
         }
         var data = upload.getOrDefault(ItemSettings.TEXTS + name,
                 FileVersion.of(name.getBytes(StandardCharsets.UTF_8)));
-        var text = data.size() > MAX_VARIABLE_BYTES ? null : new String(data.bytes(), StandardCharsets.UTF_8);
-        return new StepItem(data, text == null || text.indexOf('\0') >= 0 ? null : text, null, stdin);
+        if (data.size() > MAX_VARIABLE_BYTES) {
+            return new StepItem(data, null, null, stdin);
+        }
+        var bytes = data.bytes();
+        var text = new String(bytes, StandardCharsets.UTF_8);
+        return new StepItem(FileVersion.of(bytes), text.indexOf('\0') >= 0 ? null : text, null, stdin);
     }
 }

@@ -45,7 +45,6 @@ public final class MemoryClient {
     private static final int FULL = 507;
     private static final int CONNECTIONS = 5;
     private static final int MAX_BUSY_ATTEMPTS = 12;
-    private static final long TOKEN_REUSE_MILLIS = 1_000;
 
     /** Most lookups find nothing, and a stack trace for each would cost more than the lookup. */
     private static final SwarmException MISSING = new SwarmException(ErrorCode.NOT_FOUND, "there is no such entry");
@@ -66,8 +65,6 @@ public final class MemoryClient {
     private final TokenFile token;
     private final Batcher<Batched, Reply> batches;
     private long successes;
-    private Future<String> lastToken = Future.failedFuture("not read yet");
-    private long lastTokenMillis;
 
     private record Batched(DataRequest request, Duration deadline) {}
 
@@ -200,7 +197,7 @@ public final class MemoryClient {
             Duration deadline, boolean repeatable) {
         var options = new RequestOptions().setMethod(method).setAbsoluteURI(url + path).setTimeout(deadline.toMillis());
         headers.forEach(options::putHeader);
-        return recentToken()
+        return token.read()
                 .compose(secret -> client.send(options.putHeader("Authorization", "Bearer " + secret), body,
                         repeatable,
                         response -> response.body()
@@ -209,16 +206,6 @@ public final class MemoryClient {
                 .recover(cause -> Future.failedFuture(
                         new SwarmException(ErrorCode.UNAVAILABLE,
                                 "it is not reached at " + url + ": " + cause.getMessage(), cause)));
-    }
-
-    /** Reading the file takes a worker thread. This uses the wall clock, because a token can expire while the machine sleeps. */
-    private Future<String> recentToken() {
-        long now = System.currentTimeMillis();
-        if (lastToken.failed() || Math.abs(now - lastTokenMillis) > TOKEN_REUSE_MILLIS) {
-            lastToken = token.read();
-            lastTokenMillis = now;
-        }
-        return lastToken;
     }
 
     /** Repeats a request that fails as unavailable, as long as others succeed meanwhile. The memory is then only busy, and the caller slows down with it. */

@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.agent.adapter.schema;
 
+import io.claudeflow.swarm.agent.llm.LastSchema;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.claudeflow.swarm.agent.llm.ProviderSchemas;
 import io.claudeflow.swarm.agent.llm.Schemas;
@@ -36,6 +37,7 @@ public final class JsonSchemas implements Schemas {
 
     /** By their schemas, because all items of a task have the same one. */
     private final LruCache<String, Validator> validators = new LruCache<>(MAX_VALIDATORS);
+    private final LastSchema<Validator> lastValidator = new LastSchema<>(this::validator);
 
     /** Makes {@code \w} match letters such as ü, as it does in Pydantic, from which many schemas come. */
     private static JsonNode withUnicodePatterns(JsonNode schema) {
@@ -62,7 +64,11 @@ public final class JsonSchemas implements Schemas {
     /** The validator also reports each value around a wrong one. Such a summary is kept only if no other error is at its place or inside it. */
     @Override
     public List<Violation> violations(JsonNode schema, JsonNode value) {
-        var errors = errors(schema, value).stream()
+        var all = errors(schema, value);
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        var errors = all.stream()
                 .map(JsonSchemas::violation)
                 .collect(Collectors.partitioningBy(JsonSchemas::isSummary));
         var violations = new ArrayList<>(errors.getOrDefault(false, List.of()));
@@ -101,11 +107,11 @@ public final class JsonSchemas implements Schemas {
 
     @Override
     public void requireValid(JsonNode schema) {
-        var _ = validator(schema);
+        var _ = lastValidator.apply(schema);
     }
 
     private List<OutputUnit> errors(JsonNode schema, JsonNode value) {
-        var validator = validator(schema);
+        var validator = lastValidator.apply(schema);
         try {
             OutputUnit output;
             // The library does not say that threads may share a validator.

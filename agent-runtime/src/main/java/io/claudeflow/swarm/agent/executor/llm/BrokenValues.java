@@ -15,8 +15,8 @@ final class BrokenValues {
 
     /** @param schema empty: the step has none */
     static Doubts in(String answer, String schema, Schemas schemas) {
-        var value = JsonValues.parse(answer).orElse(null);
-        var rules = JsonValues.parse(schema).orElse(null);
+        var rules = ParsedSchema.of(schema).forProviders().orElse(null);
+        var value = rules == null ? null : JsonValues.parse(answer).orElse(null);
         if (value == null || rules == null) {
             return Doubts.NONE;
         }

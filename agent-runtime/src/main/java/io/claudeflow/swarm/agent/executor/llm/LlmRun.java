@@ -14,7 +14,6 @@ import io.claudeflow.swarm.agent.llm.DroppedEdits;
 import io.claudeflow.swarm.agent.llm.ListCalls;
 import io.claudeflow.swarm.agent.llm.NoAnswerException;
 import io.claudeflow.swarm.agent.llm.PartReader;
-import io.claudeflow.swarm.agent.llm.ProviderSchemas;
 import io.claudeflow.swarm.agent.llm.TestRequest;
 import io.claudeflow.swarm.agent.recognition.ItemPictures;
 import io.claudeflow.swarm.agent.recognition.PictureReader;
@@ -32,7 +31,6 @@ import io.claudeflow.swarm.mesh.gateway.GatewayProtocol;
 import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.taskjson.conversation.ConversationPart;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
-import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import io.claudeflow.swarm.workspace.files.Changes;
 import io.claudeflow.swarm.workspace.files.MergeConflictException;
 import io.vertx.core.Future;
@@ -337,7 +335,7 @@ final class LlmRun implements StepRun {
         folders.add(folder);
         var assignment = new Assignment(prompt,
                 new StepTools(parts, request, step, agent, model, files, listener).of(work, folder),
-                JsonValues.parse(work.getAnswer()).map(ProviderSchemas::withoutSourceKeyword).orElse(null),
+                ParsedSchema.of(work.getAnswer()).forProviders().orElse(null),
                 work.getTurns(), parts.model().context(), work.getPauseEnd(), work.getRetried(), attachment,
                 work.getCheckReport(), splits);
         var loop = new ConversationLoop(conversation, assignment,

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.claudeflow.swarm.agent.llm.AnswerCutException;
 import io.claudeflow.swarm.agent.llm.ConversationLoop;
 import io.claudeflow.swarm.agent.llm.ListCalls;
@@ -8,7 +7,6 @@ import io.claudeflow.swarm.agent.llm.ListReader;
 import io.claudeflow.swarm.agent.llm.ListSchema;
 import io.claudeflow.swarm.agent.llm.LongInput;
 import io.claudeflow.swarm.agent.llm.PartReader;
-import io.claudeflow.swarm.agent.llm.ProviderSchemas;
 import io.claudeflow.swarm.agent.llm.RowRequest;
 import io.claudeflow.swarm.agent.llm.WholeInput;
 import io.claudeflow.swarm.documents.Passage;
@@ -41,9 +39,7 @@ final class StepLists {
     StepLists(LlmWork work, StepSources sources) {
         this.work = work;
         this.sources = sources;
-        schema = new ListSchema(JsonValues.parse(work.getAnswer())
-                .map(ProviderSchemas::withoutSourceKeyword)
-                .orElse(MissingNode.getInstance()));
+        schema = ParsedSchema.of(work.getAnswer()).lists();
     }
 
     /** The reasons to check the answer that {@link #converse} has returned. */

@@ -23,7 +23,6 @@ import io.claudeflow.swarm.mesh.hivemind.StepKey;
 import io.claudeflow.swarm.mesh.hivemind.WarmLabels;
 import io.claudeflow.swarm.mesh.memory.MemoryVariables;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
-import io.claudeflow.swarm.taskjson.conversation.JsonValues;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -269,9 +268,9 @@ final class StepPrompt {
     }
 
     private Entry.Prompt of(Map<String, String> blocks) {
+        var schema = ParsedSchema.of(work.getAnswer()).given();
         var plain = Prompts.of(Prompts.repeated(parts.model(), work.getRepetition()), type(), request.script(), blocks,
-                JsonValues.parse(work.getAnswer()).orElse(null),
-                kindOfWork());
+                schema.isMissingNode() ? null : schema, kindOfWork());
         return withInstructions(plain);
     }
 

@@ -1,10 +1,7 @@
 package io.claudeflow.swarm.agent.executor.llm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.claudeflow.swarm.agent.llm.ListSchema;
-import io.claudeflow.swarm.agent.llm.ProviderSchemas;
 import io.claudeflow.swarm.agent.llm.RowRequest;
 import io.claudeflow.swarm.agent.output.RunOutput;
 import io.claudeflow.swarm.agent.recognition.ItemPictures;
@@ -130,10 +127,6 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
         return JsonValues.parse(answer).orElse(TextNode.valueOf(answer));
     }
 
-    private static JsonNode parsedSchema(String schema) {
-        return JsonValues.parse(schema).orElse(MissingNode.getInstance());
-    }
-
     private String content() throws IOException {
         return files.base().getOrDefault(path(), Objects.requireNonNull(files.items().item()).data()).digest();
     }
@@ -141,7 +134,7 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
     private SourceVerdict verdict(String answer, String schema, String noun) throws IOException {
         var row = row();
         if (row.isPresent()) {
-            return SourceVerdict.of(Lookup.inRow(parsed(answer), parsedSchema(schema), row.get(), output.mask()::on),
+            return SourceVerdict.of(Lookup.inRow(parsed(answer), ParsedSchema.of(schema).given(), row.get(), output.mask()::on),
                     noun, null);
         }
         List<Passage> passages;
@@ -155,7 +148,7 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
         }
         var file = fileWithKeptVerdicts(pictures);
         if (file == null) {
-            return ofDocument(parsed(answer), parsedSchema(schema), passages, pictures, noun);
+            return ofDocument(parsed(answer), ParsedSchema.of(schema), passages, pictures, noun);
         }
         var subject = "verdict on " + List.of(options(), recognition.readerVersion(),
                 output.hasWarning(KeptWarnings.GOT_RECOGNIZED_TEXT), path().length(), answer.length()) + path() + answer
@@ -168,7 +161,7 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
             output.text(content(), ItemText.of(passages, StoredText.MAX_BYTES));
             return kept.get();
         }
-        var verdict = ofDocument(parsed(answer), parsedSchema(schema), passages, pictures, noun);
+        var verdict = ofDocument(parsed(answer), ParsedSchema.of(schema), passages, pictures, noun);
         if (recognition.isSettled()) {
             readings.keepValue(subject, file, verdict);
         }
@@ -182,8 +175,9 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
                 && output.mask().isEmpty() && pictures.scans().isEmpty() ? file : null;
     }
 
-    private SourceVerdict ofDocument(JsonNode answer, JsonNode schema, List<Passage> passages, StepPictures pictures,
+    private SourceVerdict ofDocument(JsonNode answer, ParsedSchema parsed, List<Passage> passages, StepPictures pictures,
             String noun) throws IOException {
+        var schema = parsed.given();
         boolean readsScans = pictures.needsScans() || !pictures.scans().isEmpty()
                 && !Lookup.inDocument(answer, schema, passages).missing().isEmpty();
         var document = readsScans ? pictures.withScans(passages) : RecognizedDocument.of(passages, Map.of());
@@ -191,11 +185,10 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
         if (document.unread().filter(PictureText.Unread::passing).isEmpty()) {
             output.text(content(), ItemText.of(document.all(), StoredText.MAX_BYTES));
         }
-        var lists = new ListSchema(ProviderSchemas.withoutSourceKeyword(schema));
         var ofText = Stream
                 .of(SeveralDocuments.doubt(answer, schema, document.pages()).stream(),
                         RepeatedRows.doubt(answer, schema, document.pages()).stream(),
-                        RowRequest.doubtsInScans(answer, lists, document.pages()).stream(),
+                        RowRequest.doubtsInScans(answer, parsed.lists(), document.pages()).stream(),
                         pictures.doubtOfEmptyValue(answer, passages).stream())
                 .flatMap(doubts -> doubts)
                 .toList();

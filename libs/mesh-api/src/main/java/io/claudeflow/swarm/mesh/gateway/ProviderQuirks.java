@@ -36,11 +36,14 @@ public final class ProviderQuirks {
         /** From gpt-5.6 on, OpenAI charges for caching each whole prompt, unless {@code prompt_cache_options} limits it to breakpoints. */
         BREAKPOINTS;
 
+        private static final Pattern WITH_BREAKPOINTS = Pattern
+                .compile("(~?openai[/.])?gpt-(5\\.([6-9]|\\d\\d)|[6-9](\\.\\d+)?)([-:].*)?");
+
         public static Caching of(ModelApi api, String model) {
             if (isClaude(api, model)) {
                 return CACHE_CONTROL;
             }
-            return model.matches("(~?openai[/.])?gpt-(5\\.([6-9]|\\d\\d)|[6-9](\\.\\d+)?)([-:].*)?")
+            return WITH_BREAKPOINTS.matcher(model).matches()
                     ? BREAKPOINTS
                     : AUTOMATIC;
         }
@@ -210,7 +213,7 @@ public final class ProviderQuirks {
 
     /** Whether requests have to follow Anthropic's rules for caching and for the schema of an answer. */
     public static boolean isClaude(ModelApi api, String model) {
-        return api == ModelApi.MESSAGES || api == ModelApi.CHAT && model.matches("~?anthropic/.*");
+        return api == ModelApi.MESSAGES || api == ModelApi.CHAT && (model.startsWith("anthropic/") || model.startsWith("~anthropic/"));
     }
 
     /** The path to request for checking the key, for a host whose {@code /models} needs no key. */

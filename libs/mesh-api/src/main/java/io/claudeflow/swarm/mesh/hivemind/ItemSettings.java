@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.bus.Json;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -33,6 +34,8 @@ public record ItemSettings(Each each, @Nullable String reuse) {
     private static final Pattern EXTRACT_NAME = Pattern.compile(EXTRACT_PREFIX + "[0-9a-f]{16}");
     private static final Each PLAIN = new Each(null, null, null, null, null, null, null);
     private static final ItemSettings NONE = new ItemSettings(PLAIN, null);
+    /** They are read several times for each item of a task. */
+    private static final LruCache<String, ItemSettings> RECENT = new LruCache<>(16);
 
     public ItemSettings {
         each = Objects.requireNonNullElse(each, PLAIN);
@@ -50,7 +53,7 @@ public record ItemSettings(Each each, @Nullable String reuse) {
     public record Kept(String result, List<String> warnings, @Nullable List<String> doubts) {}
 
     public static ItemSettings of(String agentFields) {
-        return agentFields.isEmpty() ? NONE : Json.read(agentFields, ItemSettings.class);
+        return agentFields.isEmpty() ? NONE : RECENT.get(agentFields, () -> Json.read(agentFields, ItemSettings.class));
     }
 
     /** Whether the values of answers are looked up in their items. */

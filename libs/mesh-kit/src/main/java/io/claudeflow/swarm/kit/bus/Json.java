@@ -39,7 +39,11 @@ public final class Json {
     private Json() {}
 
     public static String write(Object value) {
-        return MAPPER.valueToTree(value).toString();
+        try {
+            return MAPPER.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e.getOriginalMessage(), e);
+        }
     }
 
     /** Throws IllegalArgumentException if the text is not JSON of that type. */

@@ -25,12 +25,14 @@ public final class NativeDigest extends MessageDigest {
     /** Until a process has hashed so much, loading the library takes longer than it saves. */
     private static final long MIN_TOTAL_BYTES = 1 << 20;
     /** For less, the calls take longer than they save. */
-    private static final long MIN_BYTES = 4 << 10;
+    private static final long MIN_BYTES = 1 << 10;
     private static final AtomicLong TOTAL_BYTES = new AtomicLong();
     /** The garbage collector has to wait for a call. */
     private static final int MAX_CALL_BYTES = 1 << 20;
     private static final List<String> LIBRARIES = List.of("libcrypto.so.3", "libcrypto.so.1.1");
     private static final Map<String, Optional<Functions>> LOADED = new ConcurrentHashMap<>();
+    /** Java's digests are copied from these, because looking one up takes longer than hashing a key. */
+    private static final Map<String, MessageDigest> EMPTY = new ConcurrentHashMap<>();
 
     private final Functions functions;
     /** It holds a SHA_CTX or a SHA256_CTX, which have at most 112 bytes and no pointers. */
@@ -59,8 +61,13 @@ public final class NativeDigest extends MessageDigest {
 
     private static MessageDigest ofJava(String algorithm) {
         try {
-            return MessageDigest.getInstance(algorithm);
-        } catch (NoSuchAlgorithmException e) {
+            var empty = EMPTY.get(algorithm);
+            if (empty == null) {
+                empty = MessageDigest.getInstance(algorithm);
+                EMPTY.put(algorithm, empty);
+            }
+            return (MessageDigest) empty.clone();
+        } catch (NoSuchAlgorithmException | CloneNotSupportedException e) {
             throw new IllegalStateException("every JDK has " + algorithm, e);
         }
     }

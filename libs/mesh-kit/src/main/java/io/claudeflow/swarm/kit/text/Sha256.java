@@ -14,7 +14,8 @@ public final class Sha256 {
 
     /** As 64 lower-case hexadecimal digits. */
     public static String hex(String text) {
-        return HexFormat.of().formatHex(digest().digest(text.getBytes(StandardCharsets.UTF_8)));
+        var bytes = text.getBytes(StandardCharsets.UTF_8);
+        return HexFormat.of().formatHex(digest(bytes.length).digest(bytes));
     }
 
     /** Reads a stream to its end, and closes it. */

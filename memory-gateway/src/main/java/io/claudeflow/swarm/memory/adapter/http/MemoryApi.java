@@ -1,5 +1,6 @@
 package io.claudeflow.swarm.memory.adapter.http;
 
+import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BearerToken;
@@ -161,8 +162,12 @@ public final class MemoryApi {
 
     private void measure(RoutingContext routing, Function<HttpServerRequest, Operation> operation) {
         long begin = System.nanoTime();
-        routing.addEndHandler(_ -> meters.answered(operation(routing), Routes.status(routing),
-                Duration.ofNanos(System.nanoTime() - begin)));
+        routing.addEndHandler(_ -> {
+            // An agent's batch counts by its requests, unless it is refused as a whole.
+            if (Routes.status(routing) != 200 || !TaskData.BATCH_PATH.equals(routing.request().path())) {
+                meters.answered(operation(routing), Routes.status(routing), Duration.ofNanos(System.nanoTime() - begin));
+            }
+        });
         routing.put(OPERATION, operation.apply(routing.request())).next();
     }
 
