@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.executor;
 
-import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.mesh.hivemind.ItemSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -24,7 +24,8 @@ public final class PromptData {
     private PromptData() {}
 
     static String block(String name, String value) {
-        return "<data name=" + JsonText.quoted(name) + ">\n" + (value.contains("</") ? END_TAG.matcher(value).replaceAll("<\\\\/data") : value)
+        return "<data name=" + JsonText.quoted(name) + ">\n"
+                + (value.contains("</") ? END_TAG.matcher(value).replaceAll("<\\\\/data") : value)
                 + "\n</data>";
     }
 

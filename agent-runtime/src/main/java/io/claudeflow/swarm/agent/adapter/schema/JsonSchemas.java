@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.agent.adapter.schema;
 
-import io.claudeflow.swarm.agent.llm.LastSchema;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.claudeflow.swarm.agent.llm.LastSchema;
 import io.claudeflow.swarm.agent.llm.ProviderSchemas;
 import io.claudeflow.swarm.agent.llm.Schemas;
 import io.claudeflow.swarm.kit.capacity.LruCache;

@@ -134,7 +134,8 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
     private SourceVerdict verdict(String answer, String schema, String noun) throws IOException {
         var row = row();
         if (row.isPresent()) {
-            return SourceVerdict.of(Lookup.inRow(parsed(answer), ParsedSchema.of(schema).given(), row.get(), output.mask()::on),
+            return SourceVerdict.of(
+                    Lookup.inRow(parsed(answer), ParsedSchema.of(schema).given(), row.get(), output.mask()::on),
                     noun, null);
         }
         List<Passage> passages;
@@ -175,7 +176,8 @@ record StepSources(RunFiles files, DocumentReader reader, boolean takesPdf, Item
                 && output.mask().isEmpty() && pictures.scans().isEmpty() ? file : null;
     }
 
-    private SourceVerdict ofDocument(JsonNode answer, ParsedSchema parsed, List<Passage> passages, StepPictures pictures,
+    private SourceVerdict ofDocument(JsonNode answer, ParsedSchema parsed, List<Passage> passages,
+            StepPictures pictures,
             String noun) throws IOException {
         var schema = parsed.given();
         boolean readsScans = pictures.needsScans() || !pictures.scans().isEmpty()

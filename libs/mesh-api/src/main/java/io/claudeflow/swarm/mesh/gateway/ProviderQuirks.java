@@ -213,7 +213,8 @@ public final class ProviderQuirks {
 
     /** Whether requests have to follow Anthropic's rules for caching and for the schema of an answer. */
     public static boolean isClaude(ModelApi api, String model) {
-        return api == ModelApi.MESSAGES || api == ModelApi.CHAT && (model.startsWith("anthropic/") || model.startsWith("~anthropic/"));
+        return api == ModelApi.MESSAGES
+                || api == ModelApi.CHAT && (model.startsWith("anthropic/") || model.startsWith("~anthropic/"));
     }
 
     /** The path to request for checking the key, for a host whose {@code /models} needs no key. */

@@ -1,7 +1,7 @@
 package io.claudeflow.swarm.mesh.hivemind;
 
-import io.claudeflow.swarm.kit.capacity.LruCache;
 import io.claudeflow.swarm.kit.bus.Json;
+import io.claudeflow.swarm.kit.capacity.LruCache;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.List;

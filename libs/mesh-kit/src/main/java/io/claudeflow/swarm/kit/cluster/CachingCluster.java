@@ -39,8 +39,10 @@ final class CachingCluster extends HazelcastClusterManager implements ConsumerCh
     private static final long PERIOD_MS = 5_000;
     /** After a change, the copy is refreshed in this many periods in a row. */
     private static final int BUSY_PERIODS = 4;
+    /** It is refreshed once more this many periods after the change, because members may clean up that late. */
+    private static final int LATE_PERIOD = 12;
     /** Without a change, it is refreshed once in this many periods, in case an event was lost. */
-    private static final int QUIET_PERIODS = 12;
+    private static final int QUIET_PERIODS = 60;
     /** How long a message waits for Hazelcast before it is sent to the consumers that were read last. */
     private static final long LOOKUP_MS = 500;
     /** A write to a silent member times out after 30 s. A service that starts meanwhile must outlast {@link MemberConfig#HEARTBEAT_TIMEOUT}. */
@@ -237,7 +239,7 @@ final class CachingCluster extends HazelcastClusterManager implements ConsumerCh
             changed();
         }
         long periods = periodsSinceChange.getAndIncrement();
-        return periods < BUSY_PERIODS || periods % QUIET_PERIODS == 0;
+        return periods < BUSY_PERIODS || periods == LATE_PERIOD || periods % QUIET_PERIODS == 0;
     }
 
     private void changed() {

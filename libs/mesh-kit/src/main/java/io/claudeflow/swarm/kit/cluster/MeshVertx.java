@@ -30,6 +30,8 @@ public final class MeshVertx {
     private static final Logger LOG = LoggerFactory.getLogger(MeshVertx.class);
     /** A longer attempt would delay the first messages after a repair of the network. The handshake of a slow member has its own limit. */
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+    /** Vert.x logs the stack of an event loop that has been blocked for 2 s. By default it checks that every second. */
+    private static final long BLOCKED_THREAD_CHECK_MILLIS = 3_000;
 
     private final Vertx vertx;
     private final Future<Void> lost;
@@ -58,7 +60,11 @@ public final class MeshVertx {
         return Future.future(started -> Thread.ofPlatform()
                 .name("join " + config.mesh())
                 .uncaughtExceptionHandler((_, cause) -> started.tryFail(cause))
-                .start(() -> started.complete(Hazelcast.newHazelcastInstance(MemberConfig.of(config)))));
+                .start(() -> {
+                    var member = Hazelcast.newHazelcastInstance(MemberConfig.of(config));
+                    MemberTimers.slowDown(member);
+                    started.complete(member);
+                }));
     }
 
     /** Vert.x registers a listener with every member, one after the other, and fails if one of them is too busy to answer in time. */
@@ -110,8 +116,9 @@ public final class MeshVertx {
      * path.
      */
     private static VertxOptions options() {
-        return new VertxOptions().setFileSystemOptions(
-                new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false));
+        return new VertxOptions().setBlockedThreadCheckInterval(BLOCKED_THREAD_CHECK_MILLIS)
+                .setFileSystemOptions(
+                        new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false));
     }
 
     private static EventBusOptions bus(ClusterConfig config) {

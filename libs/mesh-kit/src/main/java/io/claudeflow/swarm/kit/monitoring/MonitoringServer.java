@@ -50,7 +50,11 @@ public final class MonitoringServer {
     /** Also starts to measure the lag of the calling verticle's event loop. Fails with {@link ErrorCode#UNAVAILABLE} if the port is in use. */
     public Future<HttpServer> listen() {
         EventLoopLag.measure(vertx, metrics);
-        var server = vertx.createHttpServer(new HttpServerOptions().setIdleTimeout(IDLE_SECONDS));
+        // Each probe opens a connection, so no handlers for HTTP/2 or WebSockets are set up for it.
+        var server = vertx.createHttpServer(new HttpServerOptions().setIdleTimeout(IDLE_SECONDS)
+                .setHttp2ClearTextEnabled(false)
+                .setPerFrameWebSocketCompressionSupported(false)
+                .setPerMessageWebSocketCompressionSupported(false));
         return Servers.listen(server.requestHandler(this::handle), host, port, "health and metrics");
     }
 

@@ -1,6 +1,5 @@
 package io.claudeflow.swarm.memory.adapter.http;
 
-import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.kit.error.ErrorCode;
 import io.claudeflow.swarm.kit.error.SwarmException;
 import io.claudeflow.swarm.kit.http.BearerToken;
@@ -27,6 +26,7 @@ import io.claudeflow.swarm.mesh.memory.StoredLog;
 import io.claudeflow.swarm.mesh.memory.StoredReading;
 import io.claudeflow.swarm.mesh.memory.StoredRecognition;
 import io.claudeflow.swarm.mesh.memory.StoredText;
+import io.claudeflow.swarm.mesh.memory.TaskData;
 import io.claudeflow.swarm.mesh.token.Caller;
 import io.claudeflow.swarm.mesh.token.CallerAuthenticator;
 import io.vertx.core.Future;
@@ -165,7 +165,8 @@ public final class MemoryApi {
         routing.addEndHandler(_ -> {
             // An agent's batch counts by its requests, unless it is refused as a whole.
             if (Routes.status(routing) != 200 || !TaskData.BATCH_PATH.equals(routing.request().path())) {
-                meters.answered(operation(routing), Routes.status(routing), Duration.ofNanos(System.nanoTime() - begin));
+                meters.answered(operation(routing), Routes.status(routing),
+                        Duration.ofNanos(System.nanoTime() - begin));
             }
         });
         routing.put(OPERATION, operation.apply(routing.request())).next();
