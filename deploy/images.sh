@@ -3,7 +3,7 @@
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 release=$(sed -n 's/^appVersion: //p' "$root/k8s/helm/swarm-operator/Chart.yaml")
 services=(operator hivemind agent memory-gateway memory-member neural autoscaler)
-public_images=('redis=docker.io/library/redis:7.2' 'etcd=quay.io/coreos/etcd:v3.6.8' 'llm=ghcr.io/ggml-org/llama.cpp:server-b9191')
+public_images=('redis=docker.io/library/redis:7.2' 'etcd=quay.io/coreos/etcd:v3.6.17' 'llm=ghcr.io/ggml-org/llama.cpp:server-b9191')
 
 die() {
   printf '%s: %s\n' "${0##*/}" "$*" >&2

@@ -57,7 +57,7 @@ class OperatorSettingsTest {
                 "example.com:5000/ai/", "OPERATOR_AGENT_IMAGE", "own/agent:1")).images();
 
         assertEquals("example.com:5000/ai/swarm-hivemind:" + Release.VERSION, images.hivemind());
-        assertEquals("example.com:5000/ai/etcd:v3.6.8", images.memoryServer(MemoryBackend.ETCD));
+        assertEquals("example.com:5000/ai/etcd:v3.6.17", images.memoryServer(MemoryBackend.ETCD));
         assertEquals("own/agent:1", images.agent());
         var release = Images.ofRelease();
         var script = Files.readString(Path.of("../deploy/images.sh"));

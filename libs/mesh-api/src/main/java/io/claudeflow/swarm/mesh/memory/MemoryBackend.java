@@ -12,7 +12,7 @@ public enum MemoryBackend {
     HAZELCAST(5_702, Volume.NEVER, false,
             new Server("OPERATOR_MEMORY_MEMBER_IMAGE", "claudeflow/swarm-memory-member", null, null)),
     /** A member that restarts without its data is not let back into its cluster, so with copies it needs a volume. */
-    ETCD(2_379, Volume.WITH_COPIES, false, new Server("OPERATOR_ETCD_IMAGE", "quay.io/coreos/etcd", "v3.6.8", "etcd"));
+    ETCD(2_379, Volume.WITH_COPIES, false, new Server("OPERATOR_ETCD_IMAGE", "quay.io/coreos/etcd", "v3.6.17", "etcd"));
 
     /**
      * What runs a backend's servers.
