@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.claudeflow.swarm</groupId>
   <artifactId>swarm-parent</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Swarm Operator</name>
   <description>A Kubernetes operator and a mesh of non-blocking Vert.x services that run swarms of AI agents.</description>

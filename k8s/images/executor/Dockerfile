@@ -6,7 +6,7 @@
 #
 #   --build-arg AGENT=IMAGE          another image of the agent
 #   --build-arg GCLOUD_COMPONENTS=   leaves out gcloud's alpha and beta commands, which only Google's server has
-ARG AGENT=claudeflow/swarm-agent:0.6.0
+ARG AGENT=claudeflow/swarm-agent:0.7.0
 ARG MICROMAMBA=mambaorg/micromamba:2.3.3
 
 # hadolint ignore=DL3006

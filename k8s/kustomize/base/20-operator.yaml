@@ -34,7 +34,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
       - name: operator
-        image: claudeflow/swarm-operator:0.6.0
+        image: claudeflow/swarm-operator:0.7.0
         # This project does not own claudeflow on Docker Hub. With an image from a registry, add the component pull-image.
         imagePullPolicy: Never
         env:

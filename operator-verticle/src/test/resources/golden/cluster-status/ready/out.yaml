@@ -1,7 +1,7 @@
 ---
 phase: "Ready"
 observedGeneration: 1
-release: "0.6.0"
+release: "0.7.0"
 replicas: 3
 selector: "component=agent,swarm.claudeflow.io/cluster=research-swarm,swarm.claudeflow.io/counted=true"
 agents:

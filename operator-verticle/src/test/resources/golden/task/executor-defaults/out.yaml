@@ -36,7 +36,7 @@ metadata:
   annotations:
     swarm.claudeflow.io/task-name: "executor-defaults"
     swarm.claudeflow.io/step-path: ""
-    swarm.claudeflow.io/release: "0.6.0"
+    swarm.claudeflow.io/release: "0.7.0"
     swarm.claudeflow.io/attempt: "2"
   labels:
     app.kubernetes.io/name: "swarm-job"
@@ -63,7 +63,7 @@ spec:
       annotations:
         swarm.claudeflow.io/task-name: "executor-defaults"
         swarm.claudeflow.io/step-path: ""
-        swarm.claudeflow.io/release: "0.6.0"
+        swarm.claudeflow.io/release: "0.7.0"
         swarm.claudeflow.io/attempt: "2"
       labels:
         app.kubernetes.io/name: "swarm-job"

@@ -17,7 +17,7 @@ metadata:
   annotations:
     swarm.claudeflow.io/task-name: "clean"
     swarm.claudeflow.io/step-path: "sub/rm/0"
-    swarm.claudeflow.io/release: "0.6.0"
+    swarm.claudeflow.io/release: "0.7.0"
     swarm.claudeflow.io/attempt: "2"
   labels:
     app.kubernetes.io/name: "swarm-job"
@@ -44,7 +44,7 @@ spec:
       annotations:
         swarm.claudeflow.io/task-name: "clean"
         swarm.claudeflow.io/step-path: "sub/rm/0"
-        swarm.claudeflow.io/release: "0.6.0"
+        swarm.claudeflow.io/release: "0.7.0"
         swarm.claudeflow.io/attempt: "2"
         swarm.claudeflow.io/step-label: "rm/old"
       labels:

@@ -15,7 +15,7 @@ metadata:
   annotations:
     swarm.claudeflow.io/task-name: "job"
     swarm.claudeflow.io/step-path: ""
-    swarm.claudeflow.io/release: "0.6.0"
+    swarm.claudeflow.io/release: "0.7.0"
     swarm.claudeflow.io/attempt: "2"
   labels:
     app.kubernetes.io/name: "swarm-job"
@@ -42,7 +42,7 @@ spec:
       annotations:
         swarm.claudeflow.io/task-name: "job"
         swarm.claudeflow.io/step-path: ""
-        swarm.claudeflow.io/release: "0.6.0"
+        swarm.claudeflow.io/release: "0.7.0"
         swarm.claudeflow.io/attempt: "2"
       labels:
         app.kubernetes.io/name: "swarm-job"

@@ -69,7 +69,7 @@ metadata:
   annotations:
     swarm.claudeflow.io/task-name: "long-running-analysis"
     swarm.claudeflow.io/step-path: ""
-    swarm.claudeflow.io/release: "0.6.0"
+    swarm.claudeflow.io/release: "0.7.0"
     swarm.claudeflow.io/attempt: "2"
   labels:
     app.kubernetes.io/name: "swarm-job"
@@ -96,7 +96,7 @@ spec:
       annotations:
         swarm.claudeflow.io/task-name: "long-running-analysis"
         swarm.claudeflow.io/step-path: ""
-        swarm.claudeflow.io/release: "0.6.0"
+        swarm.claudeflow.io/release: "0.7.0"
         swarm.claudeflow.io/attempt: "2"
       labels:
         app.kubernetes.io/name: "swarm-job"
