@@ -61,30 +61,33 @@ final class FileMerge {
         if (PatchWriter.isBinary(base) || PatchWriter.isBinary(ours) || PatchWriter.isBinary(theirs)) {
             return Optional.empty();
         }
-        return lines(new RawText(base.bytes()), new RawText(ours.bytes()), new RawText(theirs.bytes()));
+        return Lines.merge(new RawText(base.bytes()), new RawText(ours.bytes()), new RawText(theirs.bytes()));
     }
 
-    private static Optional<FileVersion> lines(RawText base, RawText ours, RawText theirs) throws IOException {
-        var result = new MergeAlgorithm().merge(RawTextComparator.DEFAULT, base, ours, theirs);
-        if (result.containsConflicts()) {
-            return Optional.empty();
-        }
-        var merged = new ByteArrayOutputStream();
-        boolean lineIsOpen = false;
-        for (var chunk : result) {
-            var text = result.getSequences().get(chunk.getSequenceIndex());
-            for (int line = chunk.getBegin(); line < chunk.getEnd(); line++) {
-                if (lineIsOpen) {
-                    // One side ends without a newline where the other side goes on, so two lines would become one.
-                    return Optional.empty();
-                }
-                text.writeLine(merged, line);
-                lineIsOpen = line == text.size() - 1 && text.isMissingNewlineAtEnd();
-                if (!lineIsOpen) {
-                    merged.write('\n');
+    /** It is a class of its own so that JGit is loaded only for such a merge. {@link PatchWriter} gives the reason. */
+    private static final class Lines {
+        static Optional<FileVersion> merge(RawText base, RawText ours, RawText theirs) throws IOException {
+            var result = new MergeAlgorithm().merge(RawTextComparator.DEFAULT, base, ours, theirs);
+            if (result.containsConflicts()) {
+                return Optional.empty();
+            }
+            var merged = new ByteArrayOutputStream();
+            boolean lineIsOpen = false;
+            for (var chunk : result) {
+                var text = result.getSequences().get(chunk.getSequenceIndex());
+                for (int line = chunk.getBegin(); line < chunk.getEnd(); line++) {
+                    if (lineIsOpen) {
+                        // One side ends without a newline where the other side goes on, so two lines would become one.
+                        return Optional.empty();
+                    }
+                    text.writeLine(merged, line);
+                    lineIsOpen = line == text.size() - 1 && text.isMissingNewlineAtEnd();
+                    if (!lineIsOpen) {
+                        merged.write('\n');
+                    }
                 }
             }
+            return Optional.of(FileVersion.of(merged.toByteArray()));
         }
-        return Optional.of(FileVersion.of(merged.toByteArray()));
     }
 }

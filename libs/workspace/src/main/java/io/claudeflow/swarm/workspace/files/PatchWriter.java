@@ -107,7 +107,7 @@ public final class PatchWriter {
         } else if (old.size() + now.size() > 0) {
             line("--- " + (before == null ? "/dev/null" : nameBeforeHunks("a/", from)));
             line("+++ " + (after == null ? "/dev/null" : nameBeforeHunks("b/", to)));
-            hunks(new RawText(old.bytes()), new RawText(now.bytes()));
+            TextHunks.write(old, now, out);
         }
     }
 
@@ -118,12 +118,6 @@ public final class PatchWriter {
     private static boolean isUtf8(FileVersion file) throws IOException {
         var bytes = file.bytes();
         return Arrays.equals(bytes, new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
-    }
-
-    private void hunks(RawText old, RawText now) throws IOException {
-        try (var formatter = new DiffFormatter(out)) {
-            formatter.format(new HistogramDiff().diff(RawTextComparator.DEFAULT, old, now), old, now);
-        }
     }
 
     private void binary(FileVersion old, FileVersion now) throws IOException {
@@ -138,16 +132,7 @@ public final class PatchWriter {
 
     private void literal(FileVersion file) throws IOException {
         line("literal " + file.size());
-        var hunk = new BinaryHunkOutputStream(out) {
-            @Override
-            public void close() throws IOException {
-                // The patch goes on.
-                flush();
-            }
-        };
-        try (var deflated = new DeflaterOutputStream(hunk)) {
-            file.copyTo(deflated);
-        }
+        BinaryHunk.write(file, out);
         line("");
     }
 
@@ -165,5 +150,41 @@ public final class PatchWriter {
 
     private void line(String text) throws IOException {
         out.write((text + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * An AOT cache cannot hold the classes of JGit, because its jar is signed. If a cached class converted between their types, the JVM would check that
+     * signature at the start of every command. So this class and the next one extend classes of JGit, which keeps them out of the cache.
+     */
+    private static final class TextHunks extends DiffFormatter {
+        private TextHunks(OutputStream out) {
+            super(out);
+        }
+
+        static void write(FileVersion before, FileVersion after, OutputStream out) throws IOException {
+            var old = new RawText(before.bytes());
+            var now = new RawText(after.bytes());
+            try (var hunks = new TextHunks(out)) {
+                hunks.format(new HistogramDiff().diff(RawTextComparator.DEFAULT, old, now), old, now);
+            }
+        }
+    }
+
+    private static final class BinaryHunk extends BinaryHunkOutputStream {
+        private BinaryHunk(OutputStream out) {
+            super(out);
+        }
+
+        static void write(FileVersion file, OutputStream out) throws IOException {
+            try (var deflated = new DeflaterOutputStream(new BinaryHunk(out))) {
+                file.copyTo(deflated);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            // The patch goes on.
+            flush();
+        }
     }
 }
