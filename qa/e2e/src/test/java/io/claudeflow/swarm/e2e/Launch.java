@@ -37,11 +37,8 @@ final class Launch {
         if (THOROUGH && !current(UP)) {
             train();
         }
-        var options = new ArrayList<>(List.of("-Xms128m", "-XX:NewSize=64m", "-XX:MaxNewSize=192m", "-XX:NewRatio=1"));
-        if (current(UP)) {
-            options.add("-XX:AOTCache=" + UP);
-        }
-        return words(options);
+        return words(
+                current(UP) ? List.of("-Xms128m", "-Xmn64m", "-XX:AOTCache=" + UP) : List.of("-Xms128m", "-Xmn64m"));
     }
 
     /** The same for all other commands. It makes no cache, which takes longer than a few commands without it. */

@@ -20,6 +20,7 @@ final class MemberTimers {
     private static final Logger LOG = LoggerFactory.getLogger(MemberTimers.class);
     private static final String FUTURE_POLLING = "CompletableFutureTask";
     private static final long FUTURE_POLLING_MILLIS = 30_000;
+    private static final long CANCEL_AGAIN_MILLIS = 100;
 
     private MemberTimers() {}
 
@@ -56,7 +57,16 @@ final class MemberTimers {
      */
     private static void stopMetrics(NodeEngineImpl engine) throws ReflectiveOperationException {
         var scheduler = (ScheduledThreadPoolExecutor) field(engine.getMetricsRegistry(), "scheduler");
-        scheduler.execute(() -> List.copyOf(scheduler.getQueue()).forEach(task -> ((Future<?>) task).cancel(false)));
+        scheduler.execute(() -> cancelAll(scheduler));
+    }
+
+    /** The scheduler has a second thread, and a task that runs there is not in the queue. */
+    private static void cancelAll(ScheduledThreadPoolExecutor scheduler) {
+        boolean othersRun = scheduler.getActiveCount() > 1;
+        List.copyOf(scheduler.getQueue()).forEach(task -> ((Future<?>) task).cancel(false));
+        if (othersRun || scheduler.getActiveCount() > 1) {
+            var _ = scheduler.schedule(() -> cancelAll(scheduler), CANCEL_AGAIN_MILLIS, MILLISECONDS);
+        }
     }
 
     static Object field(Object owner, String name) throws ReflectiveOperationException {

@@ -4,11 +4,13 @@ import io.claudeflow.swarm.documents.PictureKind;
 import io.claudeflow.swarm.documents.page.PageText;
 import java.awt.geom.Rectangle2D;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -190,11 +192,16 @@ public final class PageReader extends PDFTextStripper {
 
     @Override
     protected void showGlyph(Matrix matrix, PDFont font, int code, Vector displacement) throws IOException {
-        var text = font.toUnicode(code);
-        if (text == null || text.length() == 1 && Character.getType(text.charAt(0)) == Character.PRIVATE_USE) {
-            unknownGlyphs++;
+        try {
+            var text = font.toUnicode(code);
+            if (text == null || text.length() == 1 && Character.getType(text.charAt(0)) == Character.PRIVATE_USE) {
+                unknownGlyphs++;
+            }
+            super.showGlyph(matrix, font, code, displacement);
+        } catch (UncheckedIOException damagedFont) {
+            // After an IOException, PDFBox skips only the form that uses the font.
+            throw Objects.requireNonNull(damagedFont.getCause());
         }
-        super.showGlyph(matrix, font, code, displacement);
     }
 
     @Override
