@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDDocumentNameDictionary;
@@ -29,7 +31,7 @@ import org.apache.pdfbox.pdmodel.font.encoding.WinAnsiEncoding;
 import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationLink;
 
 /**
- * A converter process that reads a PDF of its own and ends, so that its JVM can record the classes that most PDFs need. Its argument is its folder. See
+ * A converter process that reads and draws a PDF of its own and ends, so that its JVM can record the classes that most PDFs need. Its argument is its folder. See
  * {@link io.claudeflow.swarm.documents.ConverterTraining}.
  */
 public final class TrainingRun {
@@ -47,8 +49,9 @@ public final class TrainingRun {
         try (var pdf = invoice()) {
             pdf.save(Path.of(arguments[0], Conversion.INPUT).toFile());
         }
-        var request = new Conversion.Request(Conversion.Job.SECTIONS, "invoice.pdf", List.of());
-        System.setIn(stream(Json.write(request) + "\n"));
+        System.setIn(stream(Stream.of(Conversion.Job.SECTIONS, Conversion.Job.PAGE_TEXT, Conversion.Job.SHOWN_PAGE)
+                .map(job -> Json.write(new Conversion.Request(job, "invoice.pdf", List.of(1))) + "\n")
+                .collect(Collectors.joining())));
         Main.main(arguments);
     }
 

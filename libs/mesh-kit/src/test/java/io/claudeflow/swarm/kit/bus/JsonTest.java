@@ -2,6 +2,8 @@ package io.claudeflow.swarm.kit.bus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,14 @@ class JsonTest {
         assertEquals("{\"type\":\"Many\",\"commands\":[{\"type\":\"Submit\",\"id\":\"a\",\"timeout\":\"PT1M30S\"}]}",
                 json);
         assertEquals(command, Json.MAPPER.readValue(json, Command.class));
+    }
+
+    /** The command compares its price with that of the operator, which has read it as a double. */
+    @Test
+    void equalDecimalsGiveTheSameText() {
+        var fromDouble = BigDecimal.valueOf(0.0005);
+
+        assertEquals("[0.0005,0.0005]", Json.write(List.of(fromDouble, new DecimalNode(fromDouble))));
     }
 
     @Test
