@@ -26,6 +26,9 @@ public final class Conversation {
     private final List<Entry> inline = new ArrayList<>();
     private @Nullable String earlier;
     private @Nullable SavedFolder folder;
+    /** The checkpoint that was written last, because it is asked for again at the end. */
+    private @Nullable ConversationPart written;
+    private String writtenJson = "";
 
     /** @param checkpoint null: it is a new one */
     public Conversation(ConversationStore store, @Nullable String checkpoint) {
@@ -205,7 +208,12 @@ public final class Conversation {
 
     /** The content of the checkpoint. */
     public String json() {
-        return Json.write(new ConversationPart(ConversationPart.FORMAT, earlier, inline, folder));
+        var part = new ConversationPart(ConversationPart.FORMAT, earlier, List.copyOf(inline), folder);
+        if (!part.equals(written)) {
+            writtenJson = Json.write(part);
+            written = part;
+        }
+        return writtenJson;
     }
 
     /** Whether the model has been given that prompt, as its first message or as a follow-up. */

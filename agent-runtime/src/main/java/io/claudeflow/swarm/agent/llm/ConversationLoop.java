@@ -323,9 +323,10 @@ public final class ConversationLoop {
 
     /** A model whose tools were taken away can only write text, which says nothing about its server. */
     private boolean hasCallAsText(Entry.Reply reply) {
-        return !wasTold(Cause.REPETITION_STOPPED) && TextCalls.appearIn(reply.text(), work.tools(),
-                conversation.all(Entry.Reply.class).anyMatch(earlier -> !earlier.calls().isEmpty()),
-                work.answer() != null && misfit(reply.text()).isEmpty());
+        return !work.tools().isEmpty() && !wasTold(Cause.REPETITION_STOPPED)
+                && TextCalls.appearIn(reply.text(), work.tools(),
+                        conversation.all(Entry.Reply.class).anyMatch(earlier -> !earlier.calls().isEmpty()),
+                        work.answer() != null && misfit(reply.text()).isEmpty());
     }
 
     /** Whether the model has been told of a call as text, and the server has parsed none of its calls since. */

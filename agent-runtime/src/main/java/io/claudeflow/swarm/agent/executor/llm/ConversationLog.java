@@ -7,13 +7,12 @@ import io.claudeflow.swarm.kit.text.ShortText;
 import io.claudeflow.swarm.taskjson.conversation.Entry;
 import io.claudeflow.swarm.taskjson.conversation.Transcript;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.StringTokenizer;
 import java.util.stream.Collectors;
 
 /** Follows the entries of one attempt of a conversation, and reports the new ones in the step's log and progress. One thread. */
 final class ConversationLog {
     private static final int LOGGED_CHARS = 300;
-    private static final Pattern WORD = Pattern.compile("\\S+");
 
     private final StepRequest request;
     private final StepListener listener;
@@ -61,8 +60,8 @@ final class ConversationLog {
     /** The first words on one line. The rest of a long document is not looked at. */
     private static String beginning(String text) {
         var line = new StringBuilder();
-        for (var words = WORD.matcher(text); line.length() <= 2 * LOGGED_CHARS && words.find();) {
-            line.append(line.isEmpty() ? "" : " ").append(text, words.start(), words.end());
+        for (var words = new StringTokenizer(text); line.length() <= 2 * LOGGED_CHARS && words.hasMoreTokens();) {
+            line.append(line.isEmpty() ? "" : " ").append(words.nextToken());
         }
         return ShortText.of(line.toString(), LOGGED_CHARS);
     }
