@@ -15,7 +15,7 @@ public final class Main {
     private static final Set<String> ENDING = Set.of("up", "train");
 
     /** The commands that may work for hours, with the bytes of heap that a short job stays below. */
-    private static final Map<String, Long> TRIMMED = Map.of("up", 480L << 20, "extract", 128L << 20, "task",
+    private static final Map<String, Long> TRIMMED = Map.of("up", 384L << 20, "extract", 128L << 20, "task",
             128L << 20);
 
     /** The selector provider of each operating system. */
