@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 /** Follows the entries of one attempt of a conversation, and reports the new ones in the step's log and progress. One thread. */
 final class ConversationLog {
     private static final int LOGGED_CHARS = 300;
+    private static final String WHITE_SPACE = " \t\n\013\f\r";
 
     private final StepRequest request;
     private final StepListener listener;
@@ -60,7 +61,8 @@ final class ConversationLog {
     /** The first words on one line. The rest of a long document is not looked at. */
     private static String beginning(String text) {
         var line = new StringBuilder();
-        for (var words = new StringTokenizer(text); line.length() <= 2 * LOGGED_CHARS && words.hasMoreTokens();) {
+        var words = new StringTokenizer(text, WHITE_SPACE);
+        while (line.length() <= 2 * LOGGED_CHARS && words.hasMoreTokens()) {
             line.append(line.isEmpty() ? "" : " ").append(words.nextToken());
         }
         return ShortText.of(line.toString(), LOGGED_CHARS);
